@@ -1,8 +1,8 @@
 package io.flotilla.files;
 
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.BucketSetting.SettingKind;
@@ -21,15 +21,15 @@ public final class BucketSettings {
 
   public <S extends BucketSetting> Optional<S> find(String bucket, SettingKind kind, Class<S> type) {
     return NamespaceCalls.orBelowItsLevel(
-        () -> calls.ask(new TableQuery.GetSetting(bucket, kind), TableReply.Setting.class).setting().map(type::cast),
+        () -> calls.ask(new NamespaceQuery.GetSetting(bucket, kind), NamespaceReply.Setting.class).setting().map(type::cast),
         () -> {
-          var _ = calls.ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+          var _ = calls.ask(new NamespaceQuery.GetBucket(bucket), NamespaceReply.Bucket.class);
           return Optional.empty();
         });
   }
 
   public void put(String bucket, BucketSetting setting) {
-    calls.changeOnce(new TableCommand.Configure(bucket, setting), "configure " + bucket + setting.kind());
+    calls.changeOnce(new NamespaceCommand.Configure(bucket, setting), "configure " + bucket + setting.kind());
   }
 
   /** The rules with this node's day and step. */
@@ -39,6 +39,6 @@ public final class BucketSettings {
   }
 
   public void remove(String bucket, SettingKind kind) {
-    calls.changeOnce(new TableCommand.Unconfigure(bucket, kind), "unconfigure " + bucket + kind);
+    calls.changeOnce(new NamespaceCommand.Unconfigure(bucket, kind), "unconfigure " + bucket + kind);
   }
 }

@@ -3,10 +3,10 @@ package io.flotilla.files;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.files.chunk.Frame;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
 import io.flotilla.files.round.ChunkReconciler;
@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class FileAdmin {
 
   /** {@code nodes} lacks those that have not answered. */
-  public record Status(TableReply.Summary summary, Roster roster, SortedMap<String, NodeStatus> nodes) {
+  public record Status(NamespaceReply.Summary summary, Roster roster, SortedMap<String, NodeStatus> nodes) {
 
     public long shortChains() {
       return summary.shortChains(roster.fullChainSize());
@@ -56,10 +56,10 @@ public final class FileAdmin {
     return askAll(new Frame.Probe(true));
   }
 
-  public TableReply.Summary summary() {
+  public NamespaceReply.Summary summary() {
     List<String> lost = node.presence().roster().sites().values().stream()
         .filter(site -> site.state() == NodeState.LOST).map(Roster.Site::node).toList();
-    return node.namespace().ask(new TableQuery.Summarize(lost), TableReply.Summary.class);
+    return node.namespace().ask(new NamespaceQuery.Summarize(lost), NamespaceReply.Summary.class);
   }
 
   private Status askAll(Frame.Probe probe) {
@@ -79,14 +79,14 @@ public final class FileAdmin {
   public List<ObjectName> damagedObjects(Status status, int maxObjects) {
     List<Piece> pieces = status.nodes.values().stream().flatMap(other -> other.repairs().firstUnreadable().stream()).distinct()
         .limit(NodeStatus.MAX_LISTED_PIECES).toList();
-    return pieces.isEmpty() ? List.of() : node.namespace().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets().stream()
+    return pieces.isEmpty() ? List.of() : node.namespace().ask(new NamespaceQuery.ListBuckets(), NamespaceReply.BucketList.class).buckets().stream()
         .flatMap(bucket -> owners(bucket.name(), pieces, maxObjects).stream()).limit(maxObjects).toList();
   }
 
   private List<ObjectName> owners(String bucket, List<Piece> pieces, int maxObjects) {
     List<ObjectName> owners = new ArrayList<>();
     for (Optional<String> after = Optional.of(""); after.isPresent() && owners.size() < maxObjects; ) {
-      TableReply.ObjectPage page = node.namespace().ask(new TableQuery.ListOwners(bucket, after.get(), pieces), TableReply.ObjectPage.class);
+      NamespaceReply.ObjectPage page = node.namespace().ask(new NamespaceQuery.ListOwners(bucket, after.get(), pieces), NamespaceReply.ObjectPage.class);
       page.objects().forEach(object -> owners.add(new ObjectName(bucket, object.key())));
       after = page.next();
     }

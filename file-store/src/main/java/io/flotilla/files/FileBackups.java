@@ -1,9 +1,9 @@
 package io.flotilla.files;
 
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
@@ -47,24 +47,24 @@ public final class FileBackups {
 
   /** Fixes the moment, and sets the pin. Returns the number of the view. */
   public long begin(UUID id) {
-    return calls.namespace().execute(new TableCommand.BeginBackup(id, pinLifetime()), TableReply.BackupBegun.class).index();
+    return calls.namespace().execute(new NamespaceCommand.BeginBackup(id, pinLifetime()), NamespaceReply.BackupBegun.class).index();
   }
 
-  public TableReply.SavedPage read(long view, TableQuery.BackupPlace place) {
-    return calls.ask(new TableQuery.ReadBackup(view, place), TableReply.SavedPage.class);
+  public NamespaceReply.SavedPage read(long view, NamespaceQuery.BackupPlace place) {
+    return calls.ask(new NamespaceQuery.ReadBackup(view, place), NamespaceReply.SavedPage.class);
   }
 
   /** The pin stays. */
   public void dropView(long view) {
-    var _ = calls.namespace().execute(new TableCommand.DropBackupView(view), TableReply.Done.class);
+    var _ = calls.namespace().execute(new NamespaceCommand.DropBackupView(view), NamespaceReply.Done.class);
   }
 
   public void renew(UUID id) {
-    var _ = calls.namespace().execute(new TableCommand.RenewBackup(id, pinLifetime()), TableReply.Done.class);
+    var _ = calls.namespace().execute(new NamespaceCommand.RenewBackup(id, pinLifetime()), NamespaceReply.Done.class);
   }
 
   public void end(UUID id) {
-    var _ = calls.namespace().execute(new TableCommand.EndBackup(id), TableReply.Done.class);
+    var _ = calls.namespace().execute(new NamespaceCommand.EndBackup(id), NamespaceReply.Done.class);
   }
 
   /** The bytes of these pieces or slices, one after another. Without a pin they may be gone, but they are never wrong. */
@@ -80,9 +80,9 @@ public final class FileBackups {
     return bytes;
   }
 
-  /** See {@link TableCommand.LoadVersions}. */
-  public TableReply.LoadState load(TableCommand.LoadVersions load) {
-    return calls.namespace().execute(load, TableReply.LoadState.class);
+  /** See {@link NamespaceCommand.LoadVersions}. */
+  public NamespaceReply.LoadState load(NamespaceCommand.LoadVersions load) {
+    return calls.namespace().execute(load, NamespaceReply.LoadState.class);
   }
 
   /** Stores pieces that a load has reported as missing. */
@@ -106,7 +106,7 @@ public final class FileBackups {
         int offset = bytes.arrayOffset() + bytes.position();
         draft.write(bytes.array(), offset, former.length());
         var _ = draft.name(Optional.empty(), content ->
-            calls.namespace().execute(new TableCommand.LoadPiece(backup, former, content.pieces()), TableReply.Done.class));
+            calls.namespace().execute(new NamespaceCommand.LoadPiece(backup, former, content.pieces()), NamespaceReply.Done.class));
       } catch (RuntimeException failure) {
         left.clear();
         throw failure;

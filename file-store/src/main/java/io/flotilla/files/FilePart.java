@@ -4,12 +4,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.PartRefusal;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.platform.Threads;
 import java.util.List;
 import java.util.Optional;
@@ -57,13 +57,13 @@ public final class FilePart implements BackupPart {
   @Override
   public CompletionStage<Loaded> load(Load load) {
     return run(() -> {
-      TableReply.LoadState state = backups.load(commandOf(load));
+      NamespaceReply.LoadState state = backups.load(commandOf(load));
       return new Loaded(state.versions(), state.isDone(),
           state.missing().stream().map(piece -> PieceLists.write(List.of(piece))).toList());
     });
   }
 
-  private static TableCommand.LoadVersions commandOf(Load load) {
+  private static NamespaceCommand.LoadVersions commandOf(Load load) {
     List<SavedRecord> records =
         load.records().stream().map(record -> PartRefusal.decode(SavedRecord.CODEC, record)).toList();
     List<SavedRecord.SavedVersion> versions = records.stream().filter(SavedRecord.SavedVersion.class::isInstance)
@@ -71,7 +71,7 @@ public final class FilePart implements BackupPart {
     if (records.size() != versions.size() + 1 || !(records.getFirst() instanceof SavedRecord.SavedBucket bucket)) {
       throw PartRefusal.lasting("the records must be a bucket, followed by its versions");
     }
-    return new TableCommand.LoadVersions(load.backup(), bucket, load.after(), versions, load.isLast(), load.unusedNumber(),
+    return new NamespaceCommand.LoadVersions(load.backup(), bucket, load.after(), versions, load.isLast(), load.unusedNumber(),
         ObjectStore.MAX_BUCKETS);
   }
 
@@ -90,7 +90,7 @@ public final class FilePart implements BackupPart {
 
   private final class ViewPages implements Pages {
     private final long view;
-    private Optional<TableQuery.BackupPlace> next = Optional.of(TableQuery.BackupPlace.START);
+    private Optional<NamespaceQuery.BackupPlace> next = Optional.of(NamespaceQuery.BackupPlace.START);
 
     ViewPages(long view) {
       this.view = view;
@@ -101,7 +101,7 @@ public final class FilePart implements BackupPart {
       return run(() -> {
         List<SavedRecord> records = List.of();
         while (records.isEmpty() && next.isPresent()) {
-          TableReply.SavedPage page = backups.read(view, next.get());
+          NamespaceReply.SavedPage page = backups.read(view, next.get());
           records = page.records();
           next = page.next();
         }

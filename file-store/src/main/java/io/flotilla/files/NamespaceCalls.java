@@ -2,11 +2,11 @@ package io.flotilla.files;
 
 import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.LockRights;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** How the calls of one request reach the namespace. */
 record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStranger, boolean isOfAdmin) {
-  private static final TableCommand.Retention OUTCOMES = new TableCommand.Retention(Duration.ofHours(1), 20_000);
+  private static final NamespaceCommand.Retention OUTCOMES = new NamespaceCommand.Retention(Duration.ofHours(1), 20_000);
 
   NamespaceCalls(FileNode node) {
     this(node, Optional.empty(), false, false);
@@ -34,11 +34,11 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
     return new NamespaceCalls(node, Optional.empty(), true, false);
   }
 
-  <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
+  <R extends NamespaceReply> R ask(NamespaceQuery query, Class<R> replyType) {
     if (!isOfStranger) {
       return namespace().ask(query, replyType);
     }
-    return namespace().askIfKnown(new TableQuery.AsStranger(query), replyType)
+    return namespace().askIfKnown(new NamespaceQuery.AsStranger(query), replyType)
         .orElseThrow(() -> Refusal.NOT_PUBLIC.because("nothing is public until the upgrade is finished"));
   }
 
@@ -58,28 +58,28 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
    * Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in
    * all attempts.
    */
-  <R extends TableReply> R change(TableCommand command, String request, Class<R> replyType) {
+  <R extends NamespaceReply> R change(NamespaceCommand command, String request, Class<R> replyType) {
     return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
   }
 
   /** For a rare call. Each attempt leaves its outcome. */
-  void changeOnce(TableCommand command, String request) {
-    execute(command, request, Optional.of(OUTCOMES), TableReply.Done.class);
+  void changeOnce(NamespaceCommand command, String request) {
+    execute(command, request, Optional.of(OUTCOMES), NamespaceReply.Done.class);
   }
 
-  private <R extends TableReply> R execute(TableCommand command, String request,
-      Optional<TableCommand.Retention> retention, Class<R> replyType) {
+  private <R extends NamespaceReply> R execute(NamespaceCommand command, String request,
+      Optional<NamespaceCommand.Retention> retention, Class<R> replyType) {
     return withRights(command, sent -> attempt.isEmpty() ? namespace().execute(sent, replyType)
-        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, sent),
+        : namespace().executeAttempt(new NamespaceCommand.Attempted(attempt.get().about(request), retention, sent),
             replyType));
   }
 
   /** Sends the command so that the namespace checks the caller's {@link LockRights}. Below level 4, it checks none. */
-  <R> R withRights(TableCommand command, Function<TableCommand, R> send) {
+  <R> R withRights(NamespaceCommand command, Function<NamespaceCommand, R> send) {
     if (isOfAdmin || !LockRights.concern(command) || !namespace().mayBeAtLevel4()) {
       return send.apply(command);
     }
-    TableCommand limited = new TableCommand.WithoutAdmin(node.settings().complianceLimit(), command);
+    NamespaceCommand limited = new NamespaceCommand.WithoutAdmin(node.settings().complianceLimit(), command);
     return orBelowItsLevel(() -> send.apply(limited), () -> send.apply(command));
   }
 

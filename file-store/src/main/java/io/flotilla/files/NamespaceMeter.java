@@ -6,8 +6,8 @@ import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.files.chunk.NodeStatus;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.node.NamespaceClient;
 import java.time.Duration;
@@ -51,15 +51,15 @@ final class NamespaceMeter implements ChunkMeter {
     if (!registry.groups().containsKey(NamespaceClient.GROUP)) {
       return CompletableFuture.completedFuture(ChunkSurvey.NONE);
     }
-    return ask(new TableQuery.Summarize(), TableReply.Summary.class)
-        .thenCombine(ask(new TableQuery.GetNodes(), TableReply.Nodes.class), (summary, nodes) ->
+    return ask(new NamespaceQuery.Summarize(), NamespaceReply.Summary.class)
+        .thenCombine(ask(new NamespaceQuery.GetNodes(), NamespaceReply.Nodes.class), (summary, nodes) ->
             summary.isEmpty() || nodes.isEmpty() ? ChunkSurvey.UNKNOWN : surveyOf(summary.get(), nodes.get(), answered));
   }
 
-  private ChunkSurvey surveyOf(TableReply.Summary summary, TableReply.Nodes announced, Map<String, NodeStatus> answered) {
+  private ChunkSurvey surveyOf(NamespaceReply.Summary summary, NamespaceReply.Nodes announced, Map<String, NodeStatus> answered) {
     Map<String, ChunkSurvey.Share> shares = new HashMap<>();
     announced.nodes().forEach((id, node) -> {
-      TableReply.Share own = summary.byNode().getOrDefault(id, TableReply.Share.NONE);
+      NamespaceReply.Share own = summary.byNode().getOrDefault(id, NamespaceReply.Share.NONE);
       long freeBytes = answered.containsKey(id) ? answered.get(id).freeBytes() : node.capacityBytes() - own.liveBytes();
       long roomBytes = node.isFull() ? 0 : Math.max(0, freeBytes - settings.reserveBytes());
       shares.put(id, new ChunkSurvey.Share(own.chunks(), own.liveBytes(), roomBytes));
@@ -67,8 +67,8 @@ final class NamespaceMeter implements ChunkMeter {
     return new ChunkSurvey(true, settings.replicationFactor(), shares);
   }
 
-  private <R extends TableReply> CompletionStage<Optional<R>> ask(TableQuery query, Class<R> replyType) {
-    return namespace.queryNow(TableQuery.CODEC.encode(query), LIMIT).thenApply(result -> result instanceof MachineClient.Result.Replied(var bytes)
-        ? Optional.of(replyType.cast(TableReply.CODEC.decodeTrusted(bytes))) : Optional.empty());
+  private <R extends NamespaceReply> CompletionStage<Optional<R>> ask(NamespaceQuery query, Class<R> replyType) {
+    return namespace.queryNow(NamespaceQuery.CODEC.encode(query), LIMIT).thenApply(result -> result instanceof MachineClient.Result.Replied(var bytes)
+        ? Optional.of(replyType.cast(NamespaceReply.CODEC.decodeTrusted(bytes))) : Optional.empty());
   }
 }

@@ -8,16 +8,16 @@ import io.flotilla.files.namespace.Content;
 import io.flotilla.files.namespace.FolderName;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.namespace.LockRights;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceCommand.Deletion;
+import io.flotilla.files.namespace.NamespaceCommand.PartTag;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.Stamp;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableCommand.Deletion;
-import io.flotilla.files.namespace.TableCommand.PartTag;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
@@ -51,10 +51,10 @@ import java.util.regex.Pattern;
  */
 public final class ObjectStore {
   public static final int MAX_BUCKETS = 10_000;
-  public static final TableCommand.UploadLimits UPLOAD_LIMITS = new TableCommand.UploadLimits(5 << 20, 1L << 40, 30_000, Duration.ofHours(1));
+  public static final NamespaceCommand.UploadLimits UPLOAD_LIMITS = new NamespaceCommand.UploadLimits(5 << 20, 1L << 40, 30_000, Duration.ofHours(1));
 
-  private static final TableCommand.AppendLimits APPEND_LIMITS =
-      new TableCommand.AppendLimits(10_000, UPLOAD_LIMITS.maxObjectBytes(), UPLOAD_LIMITS.maxPieces());
+  private static final NamespaceCommand.AppendLimits APPEND_LIMITS =
+      new NamespaceCommand.AppendLimits(10_000, UPLOAD_LIMITS.maxObjectBytes(), UPLOAD_LIMITS.maxPieces());
   private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   private final FileNode node;
@@ -113,30 +113,30 @@ public final class ObjectStore {
   // Buckets
 
   public void createBucket(String bucket) {
-    calls.changeOnce(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), "create " + bucket);
+    calls.changeOnce(new NamespaceCommand.CreateBucket(bucket, MAX_BUCKETS), "create " + bucket);
   }
 
   /** The bucket has versioning and object lock. */
   public void createLockBucket(String bucket) {
-    calls.changeOnce(new TableCommand.CreateLockBucket(new TableCommand.CreateBucket(bucket, MAX_BUCKETS)),
+    calls.changeOnce(new NamespaceCommand.CreateLockBucket(new NamespaceCommand.CreateBucket(bucket, MAX_BUCKETS)),
         "create " + bucket);
   }
 
   public void deleteBucket(String bucket) {
-    calls.changeOnce(new TableCommand.DeleteBucket(bucket), "remove " + bucket);
+    calls.changeOnce(new NamespaceCommand.DeleteBucket(bucket), "remove " + bucket);
   }
 
-  public TableReply.Bucket bucket(String bucket) {
-    return calls.ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+  public NamespaceReply.Bucket bucket(String bucket) {
+    return calls.ask(new NamespaceQuery.GetBucket(bucket), NamespaceReply.Bucket.class);
   }
 
-  public List<TableReply.Bucket> buckets() {
-    return calls.ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
+  public List<NamespaceReply.Bucket> buckets() {
+    return calls.ask(new NamespaceQuery.ListBuckets(), NamespaceReply.BucketList.class).buckets();
   }
 
   /** Each page shows one moment. */
-  public TableReply.ObjectPage list(Listing listing) {
-    return calls.ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
+  public NamespaceReply.ObjectPage list(Listing listing) {
+    return calls.ask(new NamespaceQuery.ListObjects(listing), NamespaceReply.ObjectPage.class);
   }
 
   // Objects
@@ -146,16 +146,16 @@ public final class ObjectStore {
     return streams.write(Math.min(maxBytes, UPLOAD_LIMITS.maxObjectBytes()));
   }
 
-  public TableReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
+  public NamespaceReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
       Condition condition) {
     return put(name, draft, checksum, headers, condition, Traits.NONE);
   }
 
-  public TableReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
+  public NamespaceReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
       Condition condition, Traits traits) {
     return draft.name(checksum, content -> {
-      TableCommand.Put put = new TableCommand.Put(name, withinLimit(name, content), headers, condition);
-      return write(traits.equals(Traits.NONE) ? put : new TableCommand.PutWithTraits(put, traits),
+      NamespaceCommand.Put put = new NamespaceCommand.Put(name, withinLimit(name, content), headers, condition);
+      return write(traits.equals(Traits.NONE) ? put : new NamespaceCommand.PutWithTraits(put, traits),
           "put " + name + content.etag());
     });
   }
@@ -168,29 +168,29 @@ public final class ObjectStore {
   }
 
   /** The current version. Begin to {@link #read} it within a few seconds. */
-  public TableReply.Found find(ObjectName name) {
-    return calls.ask(new TableQuery.GetObject(name), TableReply.Found.class);
+  public NamespaceReply.Found find(ObjectName name) {
+    return calls.ask(new NamespaceQuery.GetObject(name), NamespaceReply.Found.class);
   }
 
   /** The range must lie within the object. */
-  public ObjectStream read(TableReply.Found found, long from, long length) {
+  public ObjectStream read(NamespaceReply.Found found, long from, long length) {
     return streams.read(found, from, length);
   }
 
   /** Moves no bytes. If the source is no longer as the command says, the refusal is {@link Refusal#SOURCE_CHANGED}. */
-  public TableReply.Stored copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
+  public NamespaceReply.Stored copy(NamespaceCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
     boolean isPlain = !isOfAnyVersion && traits.equals(Traits.NONE);
-    return write(isPlain ? copy : new TableCommand.CopyWithTraits(copy, isOfAnyVersion, traits),
+    return write(isPlain ? copy : new NamespaceCommand.CopyWithTraits(copy, isOfAnyVersion, traits),
         "copy " + copy.source() + copy.target());
   }
 
   /** Deletes up to 1,000 objects in one step. Without a condition, a missing key is no error. */
-  public List<TableReply.Removal> delete(List<Deletion> deletions) {
-    return calls.change(new TableCommand.Delete(deletions), "delete " + deletions, TableReply.Removed.class).removals();
+  public List<NamespaceReply.Removal> delete(List<Deletion> deletions) {
+    return calls.change(new NamespaceCommand.Delete(deletions), "delete " + deletions, NamespaceReply.Removed.class).removals();
   }
 
   /** The members of the object's chunks, by id. */
-  public Map<Long, List<String>> chainsOf(TableReply.Found found) {
+  public Map<Long, List<String>> chainsOf(NamespaceReply.Found found) {
     Map<Long, List<String>> chains = new HashMap<>();
     found.chunks().forEach(chunk -> chains.put(chunk.id(), chunk.chain()));
     for (Piece piece : found.object().pieces()) {
@@ -201,26 +201,26 @@ public final class ObjectStore {
 
   // Append, rename and snapshots. With a stamp, a repetition at any node changes nothing more, and gets the same result.
 
-  /** See {@link TableCommand.Append}. */
-  public TableReply.Appended append(ObjectName name, Draft record, SortedMap<String, String> headers, Condition condition,
+  /** See {@link NamespaceCommand.Append}. */
+  public NamespaceReply.Appended append(ObjectName name, Draft record, SortedMap<String, String> headers, Condition condition,
       Optional<Long> offset, Optional<Stamp> stamp) {
     return record.name(Optional.empty(), content ->
-        namespace().execute(new TableCommand.Append(name, content, headers, condition, offset, APPEND_LIMITS, stamp), TableReply.Appended.class));
+        namespace().execute(new NamespaceCommand.Append(name, content, headers, condition, offset, APPEND_LIMITS, stamp), NamespaceReply.Appended.class));
   }
 
-  /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
+  /** An object replaces the target. A folder's target must not exist. See {@link NamespaceCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    calls.change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target,
-        TableReply.Done.class);
+    calls.change(new NamespaceCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target,
+        NamespaceReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
   public long snapshot(FolderName source, ObjectName target, Optional<Stamp> stamp) {
-    TableCommand.SnapshotLimits limits = node.settings().snapshotLimits();
+    NamespaceCommand.SnapshotLimits limits = node.settings().snapshotLimits();
     long maxBytes = node.settings().maySpill() && namespace().mayBeAtLevel3() ? Long.MAX_VALUE : limits.maxTableBytes();
-    TableCommand begin = new TableCommand.BeginSnapshot(source, target,
-        new TableCommand.SnapshotLimits(limits.namesPerStep(), maxBytes, limits.outcomeKeptFor()), stamp);
-    return namespace().awaitSnapshot(namespace().execute(begin, TableReply.SnapshotState.class).id());
+    NamespaceCommand begin = new NamespaceCommand.BeginSnapshot(source, target,
+        new NamespaceCommand.SnapshotLimits(limits.namesPerStep(), maxBytes, limits.outcomeKeptFor()), stamp);
+    return namespace().awaitSnapshot(namespace().execute(begin, NamespaceReply.SnapshotState.class).id());
   }
 
   // Uploads in parts
@@ -229,11 +229,11 @@ public final class ObjectStore {
    * Below level 3, an object keeps no checksum of its parts. That is no reason to refuse, because SDKs ask for one by
    * default.
    */
-  public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
-    TableCommand.CreateUpload create = new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
-    Supplier<TableReply.UploadInfo> plain = () -> namespace().execute(create, TableReply.UploadInfo.class);
-    Supplier<TableReply.UploadInfo> withTraits = () -> calls.withRights(new TableCommand.UploadWithTraits(create, traits),
-        sent -> namespace().execute(sent, TableReply.UploadInfo.class));
+  public NamespaceReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
+    NamespaceCommand.CreateUpload create = new NamespaceCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
+    Supplier<NamespaceReply.UploadInfo> plain = () -> namespace().execute(create, NamespaceReply.UploadInfo.class);
+    Supplier<NamespaceReply.UploadInfo> withTraits = () -> calls.withRights(new NamespaceCommand.UploadWithTraits(create, traits),
+        sent -> namespace().execute(sent, NamespaceReply.UploadInfo.class));
     if (traits.equals(UploadTraits.NONE)) {
       return plain.get();
     }
@@ -242,23 +242,23 @@ public final class ObjectStore {
 
   public UploadTraits traitsOfUpload(ObjectName name, long uploadId) {
     return NamespaceCalls.orBelowItsLevel(() ->
-        calls.ask(new TableQuery.GetUpload(name, uploadId), TableReply.FoundUpload.class).traits(), () -> {
+        calls.ask(new NamespaceQuery.GetUpload(name, uploadId), NamespaceReply.FoundUpload.class).traits(), () -> {
           var _ = listParts(name, uploadId, 0, 0);
           return UploadTraits.NONE;
         });
   }
 
-  public TableReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {
+  public NamespaceReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {
     return draft.name(checksum,
-        content -> namespace().execute(new TableCommand.PutPart(name, uploadId, number, content), TableReply.PartInfo.class));
+        content -> namespace().execute(new NamespaceCommand.PutPart(name, uploadId, number, content), NamespaceReply.PartInfo.class));
   }
 
   /** The ETags of the parts are without quotation marks. */
-  public TableReply.Stored completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Optional<Checksum> checksum,
+  public NamespaceReply.Stored completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Optional<Checksum> checksum,
       Condition condition) {
-    TableCommand.CompleteUpload complete =
-        new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
-    return write(checksum.isEmpty() ? complete : new TableCommand.CompleteWithChecksum(complete, checksum.get()),
+    NamespaceCommand.CompleteUpload complete =
+        new NamespaceCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
+    return write(checksum.isEmpty() ? complete : new NamespaceCommand.CompleteWithChecksum(complete, checksum.get()),
         "complete " + uploadId);
   }
 
@@ -275,20 +275,20 @@ public final class ObjectStore {
   }
 
   public void abortUpload(ObjectName name, long uploadId) {
-    calls.changeOnce(new TableCommand.AbortUpload(name, uploadId), "abort " + uploadId);
+    calls.changeOnce(new NamespaceCommand.AbortUpload(name, uploadId), "abort " + uploadId);
   }
 
-  public TableReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
-    return calls.ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
+  public NamespaceReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
+    return calls.ask(new NamespaceQuery.ListParts(name, uploadId, afterNumber, maxItems), NamespaceReply.PartPage.class);
   }
 
   /** With {@code afterId}, the page begins with the later uploads of the key {@code listing.after}. */
-  public TableReply.UploadPage listUploads(Listing listing, Optional<Long> afterId) {
-    return calls.ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
+  public NamespaceReply.UploadPage listUploads(Listing listing, Optional<Long> afterId) {
+    return calls.ask(new NamespaceQuery.ListUploads(listing, afterId), NamespaceReply.UploadPage.class);
   }
 
-  private TableReply.Stored write(TableCommand command, String request) {
-    return calls.change(command, request, TableReply.Stored.class);
+  private NamespaceReply.Stored write(NamespaceCommand command, String request) {
+    return calls.change(command, request, NamespaceReply.Stored.class);
   }
 
   private NamespaceClient namespace() {

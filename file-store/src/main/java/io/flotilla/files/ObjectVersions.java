@@ -2,12 +2,12 @@ package io.flotilla.files;
 
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceCommand.VersionDeletion;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableCommand.VersionDeletion;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.VersionId;
 import java.util.List;
 import java.util.Optional;
@@ -27,36 +27,36 @@ public final class ObjectVersions {
   }
 
   /** Begin to read an object within a few seconds. */
-  public TableReply.Lookup find(TableQuery.GetVersion query) {
-    return NamespaceCalls.orBelowItsLevel(() -> calls.ask(query, TableReply.Lookup.class), () -> {
+  public NamespaceReply.Lookup find(NamespaceQuery.GetVersion query) {
+    return NamespaceCalls.orBelowItsLevel(() -> calls.ask(query, NamespaceReply.Lookup.class), () -> {
       if (query.id().filter(id -> !id.isNull()).isPresent()) {
         throw Refusal.NO_SUCH_VERSION.because("%s has no version %s", query.name(), query.id().get());
       }
-      return TableReply.FoundVersion.plain(store.find(query.name()));
+      return NamespaceReply.FoundVersion.plain(store.find(query.name()));
     });
   }
 
-  /** Each page shows one moment. See {@link TableQuery.ListVersions}. */
-  public TableReply.VersionPage list(Listing listing, Optional<VersionId> afterId) {
+  /** Each page shows one moment. See {@link NamespaceQuery.ListVersions}. */
+  public NamespaceReply.VersionPage list(Listing listing, Optional<VersionId> afterId) {
     return NamespaceCalls.orBelowItsLevel(
-        () -> calls.ask(new TableQuery.ListVersions(listing, afterId), TableReply.VersionPage.class), () -> {
-          TableReply.ObjectPage page = store.list(listing);
-          return new TableReply.VersionPage(
-              page.objects().stream().map(object -> new TableReply.ListedVersion(object, VersionId.NULL, true, false))
+        () -> calls.ask(new NamespaceQuery.ListVersions(listing, afterId), NamespaceReply.VersionPage.class), () -> {
+          NamespaceReply.ObjectPage page = store.list(listing);
+          return new NamespaceReply.VersionPage(
+              page.objects().stream().map(object -> new NamespaceReply.ListedVersion(object, VersionId.NULL, true, false))
                   .toList(),
               page.commonPrefixes(), page.next());
         });
   }
 
   /** Takes up to 1,000 deletions in one step. Without a condition, a missing key or version is no error. */
-  public List<TableReply.Removal> delete(List<VersionDeletion> deletions, boolean bypassesGovernance) {
-    Supplier<List<TableReply.Removal>> ofKeys = () ->
+  public List<NamespaceReply.Removal> delete(List<VersionDeletion> deletions, boolean bypassesGovernance) {
+    Supplier<List<NamespaceReply.Removal>> ofKeys = () ->
         store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
     if (deletions.stream().allMatch(deletion -> deletion.id().isEmpty())) {
       return ofKeys.get();
     }
-    Supplier<List<TableReply.Removal>> ofVersions = () -> calls.change(
-        new TableCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, TableReply.Removed.class)
+    Supplier<List<NamespaceReply.Removal>> ofVersions = () -> calls.change(
+        new NamespaceCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, NamespaceReply.Removed.class)
             .removals();
     boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
     return areNull ? NamespaceCalls.orBelowItsLevel(ofVersions, ofKeys) : ofVersions.get();
@@ -64,6 +64,6 @@ public final class ObjectVersions {
 
   /** Without an id, it changes the current version. Returns the id of the changed one. */
   public VersionId amend(ObjectName name, Optional<VersionId> id, Amendment amendment) {
-    return calls.change(new TableCommand.Amend(name, id, amendment), "amend " + name + id, TableReply.Stored.class).id();
+    return calls.change(new NamespaceCommand.Amend(name, id, amendment), "amend " + name + id, NamespaceReply.Stored.class).id();
   }
 }

@@ -2,8 +2,8 @@ package io.flotilla.metrics;
 
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableReply;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -60,7 +60,7 @@ public final class FileGauges implements GaugeRefresh {
     try {
       own = admin.ownStatus();
       totals = admin.roster().map(roster -> {
-        TableReply.Summary namespace = admin.summary();
+        NamespaceReply.Summary namespace = admin.summary();
         return new Totals(namespace.objects(), namespace.all().liveBytes(), namespace.shortChains(roster.fullChainSize()));
       });
     } catch (StoreException | CancellationException _) {

@@ -10,11 +10,11 @@ import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Content;
 import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.namespace.Stamp;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.node.Roster;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -38,32 +38,32 @@ final class FileSamples {
   /** Leaves each kind of row in the snapshot, with a second between the entries. */
   static List<byte[]> log() {
     return Stream.of(
-        new TableCommand.Announce(announcement(1), new UUID(1, 2)),
-        new TableCommand.CreateBucket("b", 10),
-        new TableCommand.Open(7, List.of("n1", "n2")),
-        new TableCommand.Put(name("a/x"), content(1), HEADERS, new Condition.IfAbsent()),
-        new TableCommand.Copy(name("a/x"), 4, "e1", name("a/y/"), HEADERS, Condition.NONE),
-        new TableCommand.CreateUpload(name("done"), HEADERS, HOUR),
-        new TableCommand.CreateUpload(name("open"), HEADERS, HOUR),
-        new TableCommand.PutPart(name("done"), 6, 1, content(2)),
-        new TableCommand.PutPart(name("open"), 7, 1, content(3)),
-        new TableCommand.CompleteUpload(name("done"), 6, List.of(new TableCommand.PartTag(1, "e2")), "e-1", Condition.NONE,
-            new TableCommand.UploadLimits(5, 100, 10, HOUR)),
-        new TableCommand.Expire(),
-        new TableCommand.Put(name("late"), content(4), HEADERS, Condition.NONE),
-        new TableCommand.Join(1, 1, "n3", Optional.of("n1"), 3),
-        new TableCommand.Delete(List.of(new TableCommand.Deletion(name("done"), Condition.NONE))),
-        new TableCommand.Append(name("a/x"), content(1), HEADERS, Condition.NONE, Optional.of(10L),
-            new TableCommand.AppendLimits(5, 100, 10), Optional.of(new Stamp(new UUID(3, 4), 1, HOUR))),
-        new TableCommand.Rename(name("a/"), Condition.NONE, name("moved/a/"), Condition.NONE, Optional.empty()),
+        new NamespaceCommand.Announce(announcement(1), new UUID(1, 2)),
+        new NamespaceCommand.CreateBucket("b", 10),
+        new NamespaceCommand.Open(7, List.of("n1", "n2")),
+        new NamespaceCommand.Put(name("a/x"), content(1), HEADERS, new Condition.IfAbsent()),
+        new NamespaceCommand.Copy(name("a/x"), 4, "e1", name("a/y/"), HEADERS, Condition.NONE),
+        new NamespaceCommand.CreateUpload(name("done"), HEADERS, HOUR),
+        new NamespaceCommand.CreateUpload(name("open"), HEADERS, HOUR),
+        new NamespaceCommand.PutPart(name("done"), 6, 1, content(2)),
+        new NamespaceCommand.PutPart(name("open"), 7, 1, content(3)),
+        new NamespaceCommand.CompleteUpload(name("done"), 6, List.of(new NamespaceCommand.PartTag(1, "e2")), "e-1", Condition.NONE,
+            new NamespaceCommand.UploadLimits(5, 100, 10, HOUR)),
+        new NamespaceCommand.Expire(),
+        new NamespaceCommand.Put(name("late"), content(4), HEADERS, Condition.NONE),
+        new NamespaceCommand.Join(1, 1, "n3", Optional.of("n1"), 3),
+        new NamespaceCommand.Delete(List.of(new NamespaceCommand.Deletion(name("done"), Condition.NONE))),
+        new NamespaceCommand.Append(name("a/x"), content(1), HEADERS, Condition.NONE, Optional.of(10L),
+            new NamespaceCommand.AppendLimits(5, 100, 10), Optional.of(new Stamp(new UUID(3, 4), 1, HOUR))),
+        new NamespaceCommand.Rename(name("a/"), Condition.NONE, name("moved/a/"), Condition.NONE, Optional.empty()),
         snapshot("moved/", "complete/"),
         snapshot("", "running/"))
         .map(command -> Proposal.CODEC.encode(new Proposal(5_000, 1_800_000_000_000L, command))).toList();
   }
 
-  private static TableCommand snapshot(String source, String target) {
-    return new TableCommand.BeginSnapshot(new FolderName("b", source), name(target),
-        new TableCommand.SnapshotLimits(3, 1 << 20, HOUR), Optional.empty());
+  private static NamespaceCommand snapshot(String source, String target) {
+    return new NamespaceCommand.BeginSnapshot(new FolderName("b", source), name(target),
+        new NamespaceCommand.SnapshotLimits(3, 1 << 20, HOUR), Optional.empty());
   }
 
   private static ObjectName name(String key) {

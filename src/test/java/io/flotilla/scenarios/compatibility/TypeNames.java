@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -12,6 +13,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  * etcd's store have a prefix, because the key-value store has many of the same names.
  */
 final class TypeNames {
+  /** The name of a sealed interface is not stored. These had another name when their lines were recorded. */
+  private static final Map<String, String> FORMER =
+      Map.of("NamespaceCommand", "TableCommand", "NamespaceQuery", "TableQuery", "NamespaceReply", "TableReply");
+
   private TypeNames() {}
 
   static String of(Type type) {
@@ -21,7 +26,7 @@ final class TypeNames {
           .collect(joining(", ", of(generic.getRawType()) + "<", ">"));
       case Class<?> nested when nested.isMemberClass() -> of(nested.getDeclaringClass()) + "." + nested.getSimpleName();
       case Class<?> ofEtcd when ofEtcd.getName().startsWith("io.flotilla.etcd.") -> "etcd." + ofEtcd.getSimpleName();
-      case Class<?> plain -> plain.getSimpleName();
+      case Class<?> plain -> FORMER.getOrDefault(plain.getSimpleName(), plain.getSimpleName());
       default -> type.getTypeName();
     };
   }

@@ -41,43 +41,43 @@ public final class Blocks {
   }
 
   /** Writes the headers into a buffer that already has the data. */
-  public static void addHeaders(Piece run, byte[] buffer) {
-    for (int done = 0; done < run.length(); done += BLOCK_BYTES) {
+  public static void addHeaders(Piece group, byte[] buffer) {
+    for (int done = 0; done < group.length(); done += BLOCK_BYTES) {
       int at = Piece.storedBytes(done);
-      ByteBuffer.wrap(buffer).putLong(at, headerOf(run.slice(done, BLOCK_BYTES), buffer, at));
+      ByteBuffer.wrap(buffer).putLong(at, headerOf(group.slice(done, BLOCK_BYTES), buffer, at));
     }
   }
 
   /** The length of the data before the first bad block. The buffer has {@code available} bytes of the block group, from {@code start} on. */
-  public static int goodLength(Piece run, byte[] buffer, int start, int available) {
-    for (int done = 0; done < run.length(); done += BLOCK_BYTES) {
-      Piece block = run.slice(done, BLOCK_BYTES);
+  public static int goodLength(Piece group, byte[] buffer, int start, int available) {
+    for (int done = 0; done < group.length(); done += BLOCK_BYTES) {
+      Piece block = group.slice(done, BLOCK_BYTES);
       int at = start + Piece.storedBytes(done);
       if (at + block.storedBytes() > start + available || ByteBuffer.wrap(buffer).getLong(at) != headerOf(block, buffer, at)) {
         return done;
       }
     }
-    return run.length();
+    return group.length();
   }
 
   /** Buffers for the header and for the data of each block. Those for the data are adjacent parts of {@code data}. */
-  static ByteBuffer[] partsOf(Piece run, ByteBuffer data) {
-    return IntStream.range(0, Math.ceilDiv(run.length(), BLOCK_BYTES))
+  static ByteBuffer[] partsOf(Piece group, ByteBuffer data) {
+    return IntStream.range(0, Math.ceilDiv(group.length(), BLOCK_BYTES))
         .mapToObj(i -> Stream.of(ByteBuffer.allocate(BLOCK_HEADER_BYTES),
-        data.slice(i * BLOCK_BYTES, Math.min(BLOCK_BYTES, run.length() - i * BLOCK_BYTES)))).flatMap(both -> both)
+        data.slice(i * BLOCK_BYTES, Math.min(BLOCK_BYTES, group.length() - i * BLOCK_BYTES)))).flatMap(both -> both)
         .toArray(ByteBuffer[]::new);
   }
 
   /** The same as the other method, for {@link #partsOf} after a read. */
-  static int goodLength(Piece run, ByteBuffer[] parts) {
+  static int goodLength(Piece group, ByteBuffer[] parts) {
     for (int i = 0; i < parts.length; i += 2) {
       int done = i / 2 * BLOCK_BYTES;
       if (parts[i + 1].hasRemaining()
-          || parts[i].getLong(0) != headerOf(run.slice(done, BLOCK_BYTES), parts[i + 1].flip())) {
+          || parts[i].getLong(0) != headerOf(group.slice(done, BLOCK_BYTES), parts[i + 1].flip())) {
         return done;
       }
     }
-    return run.length();
+    return group.length();
   }
 
   private static long headerOf(Piece block, byte[] buffer, int at) {

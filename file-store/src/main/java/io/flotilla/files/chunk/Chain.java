@@ -8,7 +8,7 @@ public interface Chain extends AutoCloseable {
   /** What follows the last member. */
   Chain END = new Chain() {
     @Override
-    public void write(Piece run, byte[] blocks) {}
+    public void write(Piece group, byte[] blocks) {}
 
     @Override
     public Confirmation sync() {
@@ -26,7 +26,7 @@ public interface Chain extends AutoCloseable {
   }
 
   /** The caller may use the buffer again at once. */
-  void write(Piece run, byte[] blocks) throws MemberFailure;
+  void write(Piece group, byte[] blocks) throws MemberFailure;
 
   /** Lets the members sync at the same time. */
   Confirmation sync() throws MemberFailure;

@@ -32,12 +32,12 @@ public final class ChunkClient {
   }
 
   /** Like {@link LocalChunks#read}. An exception means that the node has not answered. */
-  public OptionalInt read(ChunkPort port, Piece run, byte[] buffer, int start) throws IOException {
+  public OptionalInt read(ChunkPort port, Piece group, byte[] buffer, int start) throws IOException {
     return ask(port, link -> {
-      link.send(new Frame.Read(run));
+      link.send(new Frame.Read(group));
       Frame answer = link.receive();
       if (answer instanceof Frame.Good(int length)) {
-        return OptionalInt.of(link.receiveBlocks(run, length, buffer, start));
+        return OptionalInt.of(link.receiveBlocks(group, length, buffer, start));
       }
       if (answer instanceof Frame.Failed) {
         return OptionalInt.empty();

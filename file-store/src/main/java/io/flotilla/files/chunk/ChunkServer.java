@@ -50,7 +50,7 @@ public final class ChunkServer {
       while (true) {
         Frame frame = link.receive();
         switch (frame) {
-          case Frame.Read(var run) -> onRead(run);
+          case Frame.Read(var group) -> onRead(group);
           case Frame.Probe probe -> link.send(new Frame.Status(probes.apply(probe)));
           case Frame.Begin begin -> onBegin(begin);
           case Frame.Hello _, Frame.Write _, Frame.Sync _, Frame.Confirmed _, Frame.Failed _, Frame.Good _, Frame.Status _ ->
@@ -59,8 +59,8 @@ public final class ChunkServer {
       }
     }
 
-    private void onRead(Piece run) throws IOException {
-      OptionalInt good = chains.local().read(run, bufferFor(run), 0);
+    private void onRead(Piece group) throws IOException {
+      OptionalInt good = chains.local().read(group, bufferFor(group), 0);
       link.send(good.isPresent()
           ? new Frame.Good(good.getAsInt())
           : new Frame.Failed(chains.self(), "cannot read its file"));
@@ -91,8 +91,8 @@ public final class ChunkServer {
     }
 
     private void writeUntilSync(long chunk, Chain chain) throws IOException, MemberFailure {
-      for (Optional<Piece> run = nextWrite(chunk); run.isPresent(); run = nextWrite(chunk)) {
-        chain.write(run.get(), buffer);
+      for (Optional<Piece> group = nextWrite(chunk); group.isPresent(); group = nextWrite(chunk)) {
+        chain.write(group.get(), buffer);
       }
     }
 
@@ -102,19 +102,19 @@ public final class ChunkServer {
       if (frame instanceof Frame.Sync) {
         return Optional.empty();
       }
-      if (!(frame instanceof Frame.Write(var run)) || run.chunk() != chunk) {
+      if (!(frame instanceof Frame.Write(var group)) || group.chunk() != chunk) {
         throw FrameLink.unexpected(frame);
       }
-      if (link.receiveBlocks(run, run.length(), bufferFor(run), 0) < run.length()) {
-        throw new MalformedException("a block of chunk %d was damaged on its way".formatted(run.chunk()));
+      if (link.receiveBlocks(group, group.length(), bufferFor(group), 0) < group.length()) {
+        throw new MalformedException("a block of chunk %d was damaged on its way".formatted(group.chunk()));
       }
-      return Optional.of(run);
+      return Optional.of(group);
     }
 
-    private byte[] bufferFor(Piece run) throws MalformedException {
-      FrameLink.checkLength("a block group", run.length(), Blocks.GROUP_BYTES);
-      if (buffer.length < run.storedBytes()) {
-        buffer = new byte[run.storedBytes()];
+    private byte[] bufferFor(Piece group) throws MalformedException {
+      FrameLink.checkLength("a block group", group.length(), Blocks.GROUP_BYTES);
+      if (buffer.length < group.storedBytes()) {
+        buffer = new byte[group.storedBytes()];
       }
       return buffer;
     }

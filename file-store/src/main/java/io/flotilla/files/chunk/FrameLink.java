@@ -82,10 +82,10 @@ final class FrameLink implements AutoCloseable {
   }
 
   /** Receives blocks with this much of the block group's data. Returns the length of the data before the first bad one. */
-  int receiveBlocks(Piece run, int dataLength, byte[] buffer, int start) throws IOException {
-    checkLength("a block group", dataLength, Math.min(run.length(), Blocks.GROUP_BYTES));
+  int receiveBlocks(Piece group, int dataLength, byte[] buffer, int start) throws IOException {
+    checkLength("a block group", dataLength, Math.min(group.length(), Blocks.GROUP_BYTES));
     link.readFully(buffer, start, Piece.storedBytes(dataLength));
-    return Blocks.goodLength(run, buffer, start, Piece.storedBytes(dataLength));
+    return Blocks.goodLength(group, buffer, start, Piece.storedBytes(dataLength));
   }
 
   static void checkLength(String what, int length, int maxLength) throws MalformedException {

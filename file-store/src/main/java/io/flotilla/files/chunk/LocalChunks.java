@@ -35,21 +35,21 @@ public final class LocalChunks {
    * Reads a block group into the buffer from {@code start} on. Returns the length of its data before the first bad block.
    * It is empty after an error, which says nothing about the bytes.
    */
-  public OptionalInt read(Piece run, byte[] buffer, int start) {
-    return checked(run, () ->
-        Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes())));
+  public OptionalInt read(Piece group, byte[] buffer, int start) {
+    return checked(group, () ->
+        Blocks.goodLength(group, buffer, start, disk.read(group.chunk(), group.offset(), buffer, start, group.storedBytes())));
   }
 
   /** The same for any number of blocks. The buffer gets their data without the headers. */
-  public OptionalInt readData(Piece run, ByteBuffer data) {
-    return checked(run, () -> {
-      ByteBuffer[] parts = Blocks.partsOf(run, data);
-      var _ = disk.read(run.chunk(), run.offset(), parts);
-      return Blocks.goodLength(run, parts);
+  public OptionalInt readData(Piece group, ByteBuffer data) {
+    return checked(group, () -> {
+      ByteBuffer[] parts = Blocks.partsOf(group, data);
+      var _ = disk.read(group.chunk(), group.offset(), parts);
+      return Blocks.goodLength(group, parts);
     });
   }
 
-  private OptionalInt checked(Piece run, Read read) {
+  private OptionalInt checked(Piece group, Read read) {
     OptionalInt good = OptionalInt.empty();
     try {
       good = OptionalInt.of(read.goodLength());
@@ -58,10 +58,10 @@ public final class LocalChunks {
     } catch (ClosedByInterruptException _) {
       throw new CancellationException("the read was interrupted");
     } catch (IOException unreadable) {
-      LOG.debug("Cannot read chunk {}", run.chunk(), unreadable);
+      LOG.debug("Cannot read chunk {}", group.chunk(), unreadable);
     }
-    if (good.orElse(0) < run.length()) {
-      suspects.add(run.chunk());
+    if (good.orElse(0) < group.length()) {
+      suspects.add(group.chunk());
     }
     return good;
   }

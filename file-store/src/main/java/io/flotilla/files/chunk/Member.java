@@ -35,10 +35,10 @@ final class Member implements Chain {
   }
 
   @Override
-  public void write(Piece run, byte[] blocks) throws MemberFailure {
-    successor.write(run, blocks);
+  public void write(Piece group, byte[] blocks) throws MemberFailure {
+    successor.write(group, blocks);
     try {
-      file.write(run.offset(), blocks, run.storedBytes());
+      file.write(group.offset(), blocks, group.storedBytes());
     } catch (IOException failure) {
       throw new MemberFailure(self, failure);
     }

@@ -42,10 +42,10 @@ final class RemoteChain implements Chain {
   }
 
   @Override
-  public void write(Piece run, byte[] blocks) throws MemberFailure {
+  public void write(Piece group, byte[] blocks) throws MemberFailure {
     try {
-      link.send(new Frame.Write(run));
-      link.sendBlocks(blocks, run.length());
+      link.send(new Frame.Write(group));
+      link.sendBlocks(blocks, group.length());
     } catch (IOException failure) {
       throw new MemberFailure(node, failure);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Record append. A record's bytes are written like those of any object, so concurrent records land whole, and without padding. */
 record Appends(Buckets buckets, Versions versions, Settings settings, Chunks chunks) {
 
-  TableReply append(TableCommand.Append append, Moment now) {
+  NamespaceReply append(NamespaceCommand.Append append, Moment now) {
     long folder = buckets.folderToChange(append.name().bucket());
     settings.refuseIfVersioned(folder, "an append");
     buckets.check(append.name(), append.condition());
@@ -26,7 +26,7 @@ record Appends(Buckets buckets, Versions versions, Settings settings, Chunks chu
     chunks.name(append.content().pieces(), now);
     Traits traits = former.map(StoredVersion::traits).orElse(Traits.NONE);
     versions.setCurrent(folder, append.name().key(), StoredVersion.plain(after).withTraits(traits));
-    return new TableReply.Appended(offset, after.info().sizeBytes(), after.info().etag());
+    return new NamespaceReply.Appended(offset, after.info().sizeBytes(), after.info().etag());
   }
 
   /** The version stays, because no earlier byte changes. */
@@ -39,8 +39,8 @@ record Appends(Buckets buckets, Versions versions, Settings settings, Chunks chu
         Stream.concat(before.pieces().stream(), record.pieces().stream()).toList(), appends);
   }
 
-  private static void checkLimits(TableCommand.Append append, StoredObject after) {
-    TableCommand.AppendLimits limits = append.limits();
+  private static void checkLimits(NamespaceCommand.Append append, StoredObject after) {
+    NamespaceCommand.AppendLimits limits = append.limits();
     if (after.appends() > limits.maxAppends() || after.pieces().size() > limits.maxPieces()) {
       throw Refusal.TOO_MANY_APPENDS.because("%s is full: an object takes at most %s appends and %s pieces; continue with another object",
           append.name(), limits.maxAppends(), limits.maxPieces());

@@ -1,7 +1,7 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.Since;
-import io.flotilla.files.namespace.TableCommand.Attempted;
+import io.flotilla.files.namespace.NamespaceCommand.Attempted;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -17,35 +17,35 @@ final class Attempts {
 
   final Rows<Outcome> rows = new Rows<>(outcome -> OUTCOME_BYTES + outcome.reply.length, Outcome::endMillis);
 
-  TableReply once(Attempted attempted, Moment now, Supplier<TableReply> apply) {
+  NamespaceReply once(Attempted attempted, Moment now, Supplier<NamespaceReply> apply) {
     Attempt attempt = attempted.attempt();
     byte[] key = KeyBytes.of(attempt.call().toString());
-    Optional<TableReply> known = rows.get(key).flatMap(outcome -> replyTo(attempt, outcome));
+    Optional<NamespaceReply> known = rows.get(key).flatMap(outcome -> replyTo(attempt, outcome));
     if (known.isPresent()) {
       return known.get();
     }
-    TableReply reply = replyOf(apply);
+    NamespaceReply reply = replyOf(apply);
     attempted.retention().ifPresent(retention -> {
       if (rows.count() >= retention.maxOutcomes()) {
         removeUpTo(rows.nextDeadlineMillis());
       }
-      rows.put(key, new Outcome(attempt.number(), TableReply.CODEC.encode(reply), now.timeMillis() + retention.lifetime().toMillis()));
+      rows.put(key, new Outcome(attempt.number(), NamespaceReply.CODEC.encode(reply), now.timeMillis() + retention.lifetime().toMillis()));
     });
     return reply;
   }
 
   /** A success holds for all attempts. A refusal holds only for earlier ones, because its reason may pass. */
-  private static Optional<TableReply> replyTo(Attempt attempt, Outcome outcome) {
-    TableReply reply = TableReply.CODEC.decodeTrusted(outcome.reply);
-    boolean holds = !(reply instanceof TableReply.Refused) || attempt.number() < outcome.attempt;
+  private static Optional<NamespaceReply> replyTo(Attempt attempt, Outcome outcome) {
+    NamespaceReply reply = NamespaceReply.CODEC.decodeTrusted(outcome.reply);
+    boolean holds = !(reply instanceof NamespaceReply.Refused) || attempt.number() < outcome.attempt;
     return holds ? Optional.of(reply) : Optional.empty();
   }
 
-  private static TableReply replyOf(Supplier<TableReply> apply) {
+  private static NamespaceReply replyOf(Supplier<NamespaceReply> apply) {
     try {
       return apply.get();
     } catch (StoreException refused) {
-      return new TableReply.Refused(refused.refusal(), refused.getMessage());
+      return new NamespaceReply.Refused(refused.refusal(), refused.getMessage());
     }
   }
 

@@ -30,38 +30,38 @@ final class BackupPins {
     return rows.count() > 0;
   }
 
-  TableReply begin(TableCommand.BeginBackup begin, Moment now, Supplier<BackupView> view) {
+  NamespaceReply begin(NamespaceCommand.BeginBackup begin, Moment now, Supplier<BackupView> view) {
     end(begin.id());
     if (rows.count() >= MAX_PINS) {
       throw Refusal.UNAVAILABLE.because("%s backups of the files are in progress, which is the maximum", MAX_PINS);
     }
     rows.put(keyOf(begin.id()), new BackupPin(now.index(), endOf(begin.lifetime(), now)));
     views.put(now.index(), view.get());
-    return new TableReply.BackupBegun(now.index());
+    return new NamespaceReply.BackupBegun(now.index());
   }
 
   /** A pin that has ended stays ended, because some of its pieces may be gone. */
-  TableReply renew(TableCommand.RenewBackup renew, Moment now) {
+  NamespaceReply renew(NamespaceCommand.RenewBackup renew, Moment now) {
     BackupPin pin = rows.get(keyOf(renew.id())).orElseThrow(() -> Refusal.NO_SUCH_PIN.because("the backup has no pin"));
     rows.put(keyOf(renew.id()), new BackupPin(pin.index, endOf(renew.lifetime(), now)));
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
-  TableReply end(UUID id) {
+  NamespaceReply end(UUID id) {
     rows.remove(keyOf(id)).ifPresent(pin -> dropView(pin.index));
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
-  TableReply dropView(long index) {
+  NamespaceReply dropView(long index) {
     Optional.ofNullable(views.remove(index)).ifPresent(BackupView::close);
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
   void expire(Moment now) {
     rows.due(now.timeMillis()).forEach(row -> end(UUID.fromString(KeyBytes.text(row.key()))));
   }
 
-  TableReply read(TableQuery.ReadBackup query) {
+  NamespaceReply read(NamespaceQuery.ReadBackup query) {
     return Optional.ofNullable(views.get(query.index()))
         .orElseThrow(() -> Refusal.NO_SUCH_PIN.because("the namespace's leader does not have the backup's moment"))
         .read(query.place());

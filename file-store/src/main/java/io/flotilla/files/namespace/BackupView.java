@@ -40,7 +40,7 @@ final class BackupView implements AutoCloseable {
     }
   }
 
-  TableReply.SavedPage read(TableQuery.BackupPlace place) {
+  NamespaceReply.SavedPage read(NamespaceQuery.BackupPlace place) {
     if (place.bucket().isEmpty()) {
       return piecesFrom(place.from());
     }
@@ -59,22 +59,22 @@ final class BackupView implements AutoCloseable {
       records.add(record);
       next = versions.ceiling(bucket.top, KeyBytes.after(placed.position()));
     }
-    return new TableReply.SavedPage(records, next.map(rest -> new TableQuery.BackupPlace(place.bucket(), rest.position()))
+    return new NamespaceReply.SavedPage(records, next.map(rest -> new NamespaceQuery.BackupPlace(place.bucket(), rest.position()))
         .or(() -> bucketAfter(place.bucket())));
   }
 
   /** The pin keeps each of these pieces live, and so its chunk in the namespace. */
-  private TableReply.SavedPage piecesFrom(byte[] from) {
+  private NamespaceReply.SavedPage piecesFrom(byte[] from) {
     List<Rows.Row<Chunks.LivePiece>> rows = pieces.page(KeyBytes.NONE, from, PIECES_PER_PAGE);
     List<SavedRecord> records = rows.stream().filter(row -> row.value().names() > 0).map(Chunks::pieceOf)
         .<SavedRecord>map(piece -> new SavedRecord.SavedPiece(piece, liveChunks.find(piece.chunk()).orElseThrow(() ->
             Refusal.UNREADABLE.because("chunk %s has ended during the backup", piece.chunk())).seed())).toList();
-    return new TableReply.SavedPage(records, rows.size() < PIECES_PER_PAGE ? bucketAfter("")
-        : Optional.of(new TableQuery.BackupPlace("", KeyBytes.after(rows.getLast().key()))));
+    return new NamespaceReply.SavedPage(records, rows.size() < PIECES_PER_PAGE ? bucketAfter("")
+        : Optional.of(new NamespaceQuery.BackupPlace("", KeyBytes.after(rows.getLast().key()))));
   }
 
-  private Optional<TableQuery.BackupPlace> bucketAfter(String name) {
-    return Optional.ofNullable(buckets.higherKey(name)).map(next -> new TableQuery.BackupPlace(next, KeyBytes.NONE));
+  private Optional<NamespaceQuery.BackupPlace> bucketAfter(String name) {
+    return Optional.ofNullable(buckets.higherKey(name)).map(next -> new NamespaceQuery.BackupPlace(next, KeyBytes.NONE));
   }
 
   @Override

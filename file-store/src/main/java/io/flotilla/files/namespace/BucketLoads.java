@@ -64,7 +64,7 @@ final class BucketLoads {
     this.expirations = expirations;
   }
 
-  TableReply note(TableCommand.LoadPiece load, Moment now) {
+  NamespaceReply note(NamespaceCommand.LoadPiece load, Moment now) {
     if (Piece.lengthOf(load.pieces()) != load.former().length()) {
       throw Refusal.INVALID_PART.because("the new pieces must have the length of the former one");
     }
@@ -72,16 +72,16 @@ final class BucketLoads {
     chunks.name(load.pieces(), waiting);
     chunks.unname(load.pieces(), waiting);
     notes.put(keyOf(load.backup(), load.former()), new PieceNote(load.pieces(), waiting.heldUntilMillis()));
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
-  TableReply load(TableCommand.LoadVersions load, Moment now) {
+  NamespaceReply load(NamespaceCommand.LoadVersions load, Moment now) {
     String name = load.bucket().name();
     BucketLoad before = rows.get(KeyBytes.of(name))
         .filter(known -> known.backup.equals(load.backup()) && known.formerName.equals(load.bucket().formerName()))
         .orElseGet(() -> begin(load, now));
     if (before.isDone() || before.versions != load.after()) {
-      return new TableReply.LoadState(before.versions, before.isDone(), List.of());
+      return new NamespaceReply.LoadState(before.versions, before.isDone(), List.of());
     }
     byte[] lastPosition = checkOrder(load, before.lastPosition);
     Map<Piece, Optional<List<Piece>>> known = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ final class BucketLoads {
         saved.pieces().forEach(piece -> known.computeIfAbsent(piece, _ -> find(load.backup(), piece))));
     List<Piece> missing = known.keySet().stream().filter(piece -> known.get(piece).isEmpty()).limit(MAX_MISSING).toList();
     if (!missing.isEmpty()) {
-      return new TableReply.LoadState(before.versions, false, missing);
+      return new NamespaceReply.LoadState(before.versions, false, missing);
     }
     long top = buckets.folderOf(name);
     load.versions().forEach(saved -> add(top,
@@ -103,10 +103,10 @@ final class BucketLoads {
     if (load.isLast()) {
       startLifecycle(load.bucket(), top, now);
     }
-    return new TableReply.LoadState(after.versions, after.isDone(), List.of());
+    return new NamespaceReply.LoadState(after.versions, after.isDone(), List.of());
   }
 
-  private BucketLoad begin(TableCommand.LoadVersions load, Moment now) {
+  private BucketLoad begin(NamespaceCommand.LoadVersions load, Moment now) {
     SavedRecord.SavedBucket bucket = load.bucket();
     buckets.create(bucket.name(), load.maxBuckets(), bucket.createdMillis());
     long top = buckets.folderOf(bucket.name());
@@ -126,7 +126,7 @@ final class BucketLoads {
   }
 
   /** Refuses versions that would break the rules of {@link Versions}. Returns the position of the last one. */
-  private static byte[] checkOrder(TableCommand.LoadVersions load, byte[] before) {
+  private static byte[] checkOrder(NamespaceCommand.LoadVersions load, byte[] before) {
     byte[] last = before;
     for (SavedRecord.SavedVersion saved : load.versions()) {
       byte[] position = Versions.positionOf(saved.key(), saved.version().sequence());

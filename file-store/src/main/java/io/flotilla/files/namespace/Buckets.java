@@ -29,9 +29,9 @@ final class Buckets {
     this.settings = settings;
   }
 
-  TableReply create(TableCommand.CreateBucket create, Moment now) {
+  NamespaceReply create(NamespaceCommand.CreateBucket create, Moment now) {
     create(create.bucket(), create.maxBuckets(), now.wallMillis());
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
   void create(String bucket, int maxBuckets, long createdMillis) {
@@ -45,8 +45,8 @@ final class Buckets {
     rows.put(key, new StoredBucket(ids.next(), createdMillis));
   }
 
-  TableReply createWithLock(TableCommand.CreateBucket create, Moment now) {
-    TableReply done = create(create, now);
+  NamespaceReply createWithLock(NamespaceCommand.CreateBucket create, Moment now) {
+    NamespaceReply done = create(create, now);
     settings.put(folderOf(create.bucket()), new BucketSetting.Versioning(true));
     settings.put(folderOf(create.bucket()), new BucketSetting.ObjectLock(Optional.empty()));
     return done;
@@ -64,12 +64,12 @@ final class Buckets {
     settings.removeAll(top);
   }
 
-  TableReply.Bucket describe(String bucket) {
-    return new TableReply.Bucket(bucket, existing(bucket).createdMillis);
+  NamespaceReply.Bucket describe(String bucket) {
+    return new NamespaceReply.Bucket(bucket, existing(bucket).createdMillis);
   }
 
-  TableReply all() {
-    return new TableReply.BucketList(rows.allWith(KeyBytes.NONE).stream().map(row -> describe(KeyBytes.text(row.key()))).toList());
+  NamespaceReply all() {
+    return new NamespaceReply.BucketList(rows.allWith(KeyBytes.NONE).stream().map(row -> describe(KeyBytes.text(row.key()))).toList());
   }
 
   Optional<Long> findFolder(String bucket) {

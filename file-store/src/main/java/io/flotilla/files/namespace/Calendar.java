@@ -26,12 +26,12 @@ final class Calendar {
   private Optional<Long> leadMillis = Optional.empty();
 
   /** A report that arrives late only makes its node's clock seem slow. */
-  TableReply report(TableCommand.ReportClock report, Set<String> announced, long timeMillis) {
+  NamespaceReply report(NamespaceCommand.ReportClock report, Set<String> announced, long timeMillis) {
     SortedMap<String, Long> leads = new TreeMap<>(clocks.leadsMillis);
     leads.keySet().removeAll(report.removed());
     leads.put(report.node(), report.wallMillis() - timeMillis);
     use(new Clocks(leads, announced.stream().filter(node -> !report.removed().contains(node)).count() <= 1));
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
   void use(Clocks next) {

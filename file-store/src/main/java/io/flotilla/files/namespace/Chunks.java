@@ -1,7 +1,7 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
-import io.flotilla.files.namespace.TableReply.Share;
+import io.flotilla.files.namespace.NamespaceReply.Share;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,21 +45,21 @@ final class Chunks {
     return chunks.get(KeyBytes.of(id));
   }
 
-  TableReply state(long id) {
-    return new TableReply.ChunkState(find(id));
+  NamespaceReply state(long id) {
+    return new NamespaceReply.ChunkState(find(id));
   }
 
-  TableReply open(TableCommand.Open open, Moment now) {
+  NamespaceReply open(NamespaceCommand.Open open, Moment now) {
     store(new Chunk(++lastId, open.seed(), open.chain(), 0, now.heldUntilMillis(), 0));
     return state(lastId);
   }
 
-  TableReply seal(long id) {
+  NamespaceReply seal(long id) {
     find(id).map(Chunk::sealed).ifPresent(this::store);
     return state(id);
   }
 
-  TableReply join(TableCommand.Join join) {
+  NamespaceReply join(NamespaceCommand.Join join) {
     find(join.chunk()).filter(chunk -> chunk.epoch() == join.epoch()).ifPresent(chunk -> {
       SequencedSet<String> chain = new LinkedHashSet<>(chunk.chain());
       chain.add(join.node());
@@ -69,13 +69,13 @@ final class Chunks {
     return state(join.chunk());
   }
 
-  TableReply hold(TableCommand.Hold hold, Moment now) {
+  NamespaceReply hold(NamespaceCommand.Hold hold, Moment now) {
     List<Long> sealed = new ArrayList<>();
     for (long id : hold.chunks()) {
       find(id).filter(Chunk::isOpen).ifPresentOrElse(chunk -> store(chunk.openUntil(now.heldUntilMillis())), () -> sealed.add(id));
     }
     hold.pieces().stream().filter(this::mayUse).forEach(piece -> addNames(piece, 0, now));
-    return new TableReply.Held(sealed);
+    return new NamespaceReply.Held(sealed);
   }
 
   /** Gives each piece one more name, or refuses them all. */
@@ -147,20 +147,20 @@ final class Chunks {
     return Collections.unmodifiableMap(byChain);
   }
 
-  TableReply chunksAfter(long id) {
+  NamespaceReply chunksAfter(long id) {
     List<Chunk> page = chunks.page(KeyBytes.NONE, KeyBytes.of(id + 1), CHUNKS_PER_PAGE).stream().map(Rows.Row::value).toList();
     boolean hasMore = page.size() == CHUNKS_PER_PAGE;
-    return new TableReply.ChunkPage(page, hasMore ? page.getLast().id() : lastId, hasMore);
+    return new NamespaceReply.ChunkPage(page, hasMore ? page.getLast().id() : lastId, hasMore);
   }
 
-  TableReply changedAfter(long index) {
-    return new TableReply.ChangedChunks(changes.lastIndex(),
-        changes.after(index).map(ids -> ids.stream().map(id -> new TableReply.ChangedChunk(id, find(id))).toList()));
+  NamespaceReply changedAfter(long index) {
+    return new NamespaceReply.ChangedChunks(changes.lastIndex(),
+        changes.after(index).map(ids -> ids.stream().map(id -> new NamespaceReply.ChangedChunk(id, find(id))).toList()));
   }
 
-  TableReply piecesOf(long id, int fromOffset) {
+  NamespaceReply piecesOf(long id, int fromOffset) {
     List<Rows.Row<LivePiece>> page = pieces.page(KeyBytes.of(id), KeyBytes.of(id, fromOffset), PIECES_PER_PAGE);
-    return new TableReply.PiecePage(page.stream().map(Chunks::pieceOf).toList(), page.size() == PIECES_PER_PAGE);
+    return new NamespaceReply.PiecePage(page.stream().map(Chunks::pieceOf).toList(), page.size() == PIECES_PER_PAGE);
   }
 
   private static byte[] keyOf(Piece piece) {

@@ -1,7 +1,7 @@
 package io.flotilla.files.namespace;
 
-import io.flotilla.files.namespace.TableReply.ListedObject;
-import io.flotilla.files.namespace.TableReply.ListedVersion;
+import io.flotilla.files.namespace.NamespaceReply.ListedObject;
+import io.flotilla.files.namespace.NamespaceReply.ListedVersion;
 import io.flotilla.files.namespace.Version.StoredVersion;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +13,11 @@ import java.util.Set;
 record Listings(Buckets buckets, Versions versions) {
   private static final int SEARCHED_PER_PAGE = 5_000;
 
-  TableReply objects(Listing listing) {
+  NamespaceReply objects(Listing listing) {
     long top = buckets.folderOf(listing.bucket());
     Page<ListedObject> page = Page.of(listing, KeyBytes.after(KeyBytes.of(listing.after())), from ->
         versions.current.ceiling(top, from).map(row -> itemOf(row.key(), row.value())));
-    return new TableReply.ObjectPage(page.items(), page.commonPrefixes(), page.next());
+    return new NamespaceReply.ObjectPage(page.items(), page.commonPrefixes(), page.next());
   }
 
   private static Page.Item<ListedObject> itemOf(byte[] keyBytes, StoredVersion object) {
@@ -32,21 +32,21 @@ record Listings(Buckets buckets, Versions versions) {
         : new ListedObject(key, version.sequence(), 0, version.modifiedMillis(), "");
   }
 
-  TableReply versions(TableQuery.ListVersions query) {
+  NamespaceReply versions(NamespaceQuery.ListVersions query) {
     long top = buckets.folderOf(query.listing().bucket());
     Page<ListedVersion> page = Page.of(query.listing(), startOf(top, query), from -> versions.ceiling(top, from).map(placed -> {
       Version version = placed.kept().version();
       return new Page.Item<>(placed.position(), placed.key(), new ListedVersion(listed(placed.key(), version), version.id(),
           placed.kept().isCurrent(), version instanceof Version.DeleteMarker));
     }));
-    return new TableReply.VersionPage(page.items(), page.commonPrefixes(), page.next());
+    return new NamespaceReply.VersionPage(page.items(), page.commonPrefixes(), page.next());
   }
 
   /**
    * A client may send the id null instead of {@link ListedVersion#place}. If that version has gone, its place is
    * unknown. The key then begins again, which leaves nothing out.
    */
-  private byte[] startOf(long top, TableQuery.ListVersions query) {
+  private byte[] startOf(long top, NamespaceQuery.ListVersions query) {
     String key = query.listing().after();
     long sequence = query.afterId().map(id -> !id.isNull() ? id.number()
         : versions.find(top, key, query.afterId()).map(kept -> kept.version().sequence()).orElse(Long.MAX_VALUE))
@@ -55,7 +55,7 @@ record Listings(Buckets buckets, Versions versions) {
   }
 
   /** Pieces do not know their names, so this reads all versions, a page at a time. A page ends with a whole key. */
-  TableReply owners(TableQuery.ListOwners query) {
+  NamespaceReply owners(NamespaceQuery.ListOwners query) {
     long top = buckets.folderOf(query.bucket());
     Set<Piece> wanted = Set.copyOf(query.pieces());
     SequencedMap<String, ListedObject> owners = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ record Listings(Buckets buckets, Versions versions) {
       Versions.Placed placed = next.get();
       boolean isFull = searched >= SEARCHED_PER_PAGE || owners.size() >= Page.MAX_KEY_BYTES / ObjectName.MAX_KEY_BYTES;
       if (isFull && !placed.key().equals(last)) {
-        return new TableReply.ObjectPage(List.copyOf(owners.values()), List.of(), Optional.of(last));
+        return new NamespaceReply.ObjectPage(List.copyOf(owners.values()), List.of(), Optional.of(last));
       }
       if (placed.kept().version().pieces().stream().anyMatch(wanted::contains)) {
         owners.putIfAbsent(placed.key(), listed(placed.key(), placed.kept().version()));
@@ -73,6 +73,6 @@ record Listings(Buckets buckets, Versions versions) {
       last = placed.key();
       next = versions.ceiling(top, KeyBytes.after(placed.position()));
     }
-    return new TableReply.ObjectPage(List.copyOf(owners.values()), List.of(), Optional.empty());
+    return new NamespaceReply.ObjectPage(List.copyOf(owners.values()), List.of(), Optional.empty());
   }
 }

@@ -36,28 +36,28 @@ public final class LockRights {
   }
 
   /** Whether the rules can refuse this command. */
-  public static boolean concern(TableCommand command) {
+  public static boolean concern(NamespaceCommand command) {
     return switch (command) {
-      case TableCommand.Configure(_, BucketSetting.ObjectLock _), TableCommand.DeleteBucket _ -> true;
-      case TableCommand.PutWithTraits put       -> put.traits().retention().isPresent();
-      case TableCommand.CopyWithTraits copy     -> copy.traits().retention().isPresent();
-      case TableCommand.UploadWithTraits upload -> upload.traits().traits().retention().isPresent();
-      case TableCommand.Amend amend             -> amend.amendment() instanceof Amendment.SetRetention;
+      case NamespaceCommand.Configure(_, BucketSetting.ObjectLock _), NamespaceCommand.DeleteBucket _ -> true;
+      case NamespaceCommand.PutWithTraits put       -> put.traits().retention().isPresent();
+      case NamespaceCommand.CopyWithTraits copy     -> copy.traits().retention().isPresent();
+      case NamespaceCommand.UploadWithTraits upload -> upload.traits().traits().retention().isPresent();
+      case NamespaceCommand.Amend amend             -> amend.amendment() instanceof Amendment.SetRetention;
       default                                   -> false;
     };
   }
 
   /** Refuses a command that breaks a rule. */
-  void check(TableCommand command) {
+  void check(NamespaceCommand command) {
     switch (command) {
-      case TableCommand.Configure(var bucket, BucketSetting.ObjectLock(var next)) -> checkDefault(bucket, next);
+      case NamespaceCommand.Configure(var bucket, BucketSetting.ObjectLock(var next)) -> checkDefault(bucket, next);
       // The caller could create the bucket again, without its default.
-      case TableCommand.DeleteBucket(var bucket) -> checkDefault(bucket, Optional.empty());
-      case TableCommand.PutWithTraits(var put, var traits) -> checkLimit(put.name().bucket(), traits.retention());
-      case TableCommand.CopyWithTraits(var copy, _, var traits) -> checkLimit(copy.target().bucket(), traits.retention());
-      case TableCommand.UploadWithTraits(var create, var wanted) ->
+      case NamespaceCommand.DeleteBucket(var bucket) -> checkDefault(bucket, Optional.empty());
+      case NamespaceCommand.PutWithTraits(var put, var traits) -> checkLimit(put.name().bucket(), traits.retention());
+      case NamespaceCommand.CopyWithTraits(var copy, _, var traits) -> checkLimit(copy.target().bucket(), traits.retention());
+      case NamespaceCommand.UploadWithTraits(var create, var wanted) ->
           checkLimit(create.name().bucket(), wanted.traits().retention());
-      case TableCommand.Amend(var name, var id, Amendment.SetRetention(var next, _)) -> {
+      case NamespaceCommand.Amend(var name, var id, Amendment.SetRetention(var next, _)) -> {
         boolean isUnchanged = reads.version(name, id).version() instanceof Version.StoredVersion object
             && object.traits().retention().equals(next);
         if (!isUnchanged) {

@@ -22,7 +22,7 @@ public final class NamespaceMachine implements StateMachine {
 
   private static final int LEVEL_OF_NEEDS_UPGRADE = 3;
   /** The parts of an aborted upload have no readers, so they need no pin. */
-  private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
+  private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new NamespaceCommand.Expire()));
 
   private Namespace namespace = new Namespace();
   private int level = Level.FIRST;
@@ -49,18 +49,18 @@ public final class NamespaceMachine implements StateMachine {
   @Override
   public Optional<byte[]> query(byte[] bytes) {
     try {
-      TableQuery query = TableQuery.CODEC.decode(bytes);
+      NamespaceQuery query = NamespaceQuery.CODEC.decode(bytes);
       return Optional.of(replyOf(() -> namespace.answer(query)));
     } catch (MalformedException malformed) {
       return Optional.of(refusalOf(malformed, level));
     }
   }
 
-  private byte[] replyOf(Supplier<TableReply> step) {
+  private byte[] replyOf(Supplier<NamespaceReply> step) {
     try {
-      return TableReply.CODEC.encode(step.get());
+      return NamespaceReply.CODEC.encode(step.get());
     } catch (StoreException refused) {
-      return TableReply.CODEC.encode(new TableReply.Refused(refused.refusal(), refused.getMessage()));
+      return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refused.refusal(), refused.getMessage()));
     } finally {
       namespace.store.closeViews();
     }
@@ -69,7 +69,7 @@ public final class NamespaceMachine implements StateMachine {
   /** A node of release 1.0.0 could not decode {@link Refusal#NEEDS_UPGRADE}. */
   private static byte[] refusalOf(MalformedException malformed, int level) {
     Refusal refusal = level >= LEVEL_OF_NEEDS_UPGRADE ? Refusal.NEEDS_UPGRADE : Refusal.UNAVAILABLE;
-    return TableReply.CODEC.encode(new TableReply.Refused(refusal, CANNOT_READ + malformed.getMessage()));
+    return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refusal, CANNOT_READ + malformed.getMessage()));
   }
 
   @Override

@@ -8,6 +8,6 @@ import io.flotilla.codec.RecordCodec;
  * @param holdMillis how long the chunks and pieces that the command opens, pins or leaves without a name are kept
  * @param wallMillis the time of day, only for what clients see
  */
-public record Proposal(long holdMillis, long wallMillis, TableCommand command) {
+public record Proposal(long holdMillis, long wallMillis, NamespaceCommand command) {
   public static final RecordCodec<Proposal> CODEC = RecordCodec.of(Proposal.class);
 }

@@ -7,14 +7,14 @@ import io.flotilla.files.rules.PublicAccess;
  * was written after the policy had been removed.
  */
 record PublicReads(Buckets buckets, Settings settings, Reads reads, Listings listings) {
-  TableReply answer(TableQuery query) {
+  NamespaceReply answer(NamespaceQuery query) {
     return switch (query) {
-      case TableQuery.GetVersion get -> get(get);
-      case TableQuery.ListObjects(var listing) -> {
+      case NamespaceQuery.GetVersion get -> get(get);
+      case NamespaceQuery.ListObjects(var listing) -> {
         require(accessTo(listing.bucket()).mayList(listing.prefix()));
         yield listings.objects(listing);
       }
-      case TableQuery.GetBucket(var bucket) -> {
+      case NamespaceQuery.GetBucket(var bucket) -> {
         require(accessTo(bucket).maySeeBucket());
         yield buckets.describe(bucket);
       }
@@ -23,15 +23,15 @@ record PublicReads(Buckets buckets, Settings settings, Reads reads, Listings lis
   }
 
   /** As at AWS, only a stranger who may list learns that a key is missing. */
-  private TableReply get(TableQuery.GetVersion query) {
+  private NamespaceReply get(NamespaceQuery.GetVersion query) {
     ObjectName name = query.name();
     PublicAccess access = accessTo(name.bucket());
     require(query.id().isEmpty() && access.mayRead(name.key()));
     if (buckets.refusalOf(name, new Condition.IfPresent()).isPresent()) {
       throw access.mayListKey(name.key()) ? Buckets.missing(name) : refusal();
     }
-    TableReply.Lookup found = reads.get(query);
-    return found instanceof TableReply.FoundVersion version ? version.withoutTraits() : found;
+    NamespaceReply.Lookup found = reads.get(query);
+    return found instanceof NamespaceReply.FoundVersion version ? version.withoutTraits() : found;
   }
 
   private PublicAccess accessTo(String bucket) {

@@ -22,29 +22,29 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
         id.isEmpty() ? Buckets.missing(name) : Refusal.NO_SUCH_VERSION.because("%s has no version %s", name, id.get()));
   }
 
-  TableReply.Found found(StoredVersion object) {
-    return new TableReply.Found(object.object(),
+  NamespaceReply.Found found(StoredVersion object) {
+    return new NamespaceReply.Found(object.object(),
         object.pieces().stream().map(Piece::chunk).distinct().limit(CHUNKS_WITH_OBJECT)
         .flatMap(id -> chunks.find(id).stream()).toList());
   }
 
-  TableReply.Lookup get(TableQuery.GetVersion query) {
+  NamespaceReply.Lookup get(NamespaceQuery.GetVersion query) {
     long top = buckets.folderOf(query.name().bucket());
     KeptVersion kept = version(query.name(), query.id());
     return switch (kept.version()) {
-      case DeleteMarker marker -> new TableReply.FoundMarker(marker.id(), marker.modifiedMillis());
+      case DeleteMarker marker -> new NamespaceReply.FoundMarker(marker.id(), marker.modifiedMillis());
       case StoredVersion object ->
-          new TableReply.FoundVersion(found(object), settings.versioning(top).map(_ -> object.id()),
+          new NamespaceReply.FoundVersion(found(object), settings.versioning(top).map(_ -> object.id()),
           object.traits(), expiryOf(top, query.name().key(), object).filter(_ -> kept.isCurrent()), partsOf(object, query));
     };
   }
 
-  private static TableReply.PartRange partsOf(StoredVersion object, TableQuery.GetVersion query) {
+  private static NamespaceReply.PartRange partsOf(StoredVersion object, NamespaceQuery.GetVersion query) {
     List<PartSummary> parts = object.parts();
     int first = Math.clamp(query.skippedParts(), 0, parts.size());
     int end = Math.min(parts.size(), first + Math.clamp(query.maxParts(), 0, Listing.MAX_ITEMS));
     long offset = parts.subList(0, first).stream().mapToLong(PartSummary::sizeBytes).sum();
-    return new TableReply.PartRange(parts.size(), offset, parts.subList(first, end));
+    return new NamespaceReply.PartRange(parts.size(), offset, parts.subList(first, end));
   }
 
   Optional<Lifecycle.Expiry> expiryOf(long top, String key, StoredVersion object) {

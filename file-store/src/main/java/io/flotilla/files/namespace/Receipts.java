@@ -18,22 +18,22 @@ final class Receipts {
 
   final Rows<Receipt> rows = new Rows<>(receipt -> RECEIPT_BYTES + receipt.reply.length, Receipt::endMillis);
 
-  TableReply once(TableCommand.Repeatable command, Moment now, Supplier<TableReply> apply) {
+  NamespaceReply once(NamespaceCommand.Repeatable command, Moment now, Supplier<NamespaceReply> apply) {
     return command.stamp().map(stamp -> once(stamp, requestOf(command), now, apply)).orElseGet(apply);
   }
 
-  private TableReply once(Stamp stamp, UUID request, Moment now, Supplier<TableReply> apply) {
+  private NamespaceReply once(Stamp stamp, UUID request, Moment now, Supplier<NamespaceReply> apply) {
     byte[] key = KeyBytes.of(stamp.session().toString());
     Optional<Receipt> latest = rows.get(key).filter(receipt -> receipt.sequence >= stamp.sequence());
     if (latest.isPresent()) {
       return repeated(latest.get(), stamp, request);
     }
-    TableReply reply = apply.get();
-    rows.put(key, new Receipt(stamp.sequence(), request, TableReply.CODEC.encode(reply), now.timeMillis() + stamp.lifetime().toMillis()));
+    NamespaceReply reply = apply.get();
+    rows.put(key, new Receipt(stamp.sequence(), request, NamespaceReply.CODEC.encode(reply), now.timeMillis() + stamp.lifetime().toMillis()));
     return reply;
   }
 
-  private static TableReply repeated(Receipt latest, Stamp stamp, UUID request) {
+  private static NamespaceReply repeated(Receipt latest, Stamp stamp, UUID request) {
     if (latest.sequence > stamp.sequence()) {
       throw Refusal.STALE_STAMP.because("the session has reached number %s, and no longer knows the outcome of number %s",
           latest.sequence, stamp.sequence());
@@ -41,15 +41,15 @@ final class Receipts {
     if (!latest.request.equals(request)) {
       throw Refusal.REUSED_STAMP.because("the session or token was already used for another request with this number");
     }
-    return TableReply.CODEC.decodeTrusted(latest.reply);
+    return NamespaceReply.CODEC.decodeTrusted(latest.reply);
   }
 
   /** Leaves out what differs between two attempts, such as the pieces. */
-  private static UUID requestOf(TableCommand.Repeatable command) {
+  private static UUID requestOf(NamespaceCommand.Repeatable command) {
     Stream<Object> parts = switch (command) {
-      case TableCommand.Append append -> Stream.of("append", append.name(), append.content().etag());
-      case TableCommand.Rename rename -> Stream.of("rename", rename.source(), rename.target());
-      case TableCommand.BeginSnapshot snapshot -> Stream.of("snapshot", snapshot.source(), snapshot.target());
+      case NamespaceCommand.Append append -> Stream.of("append", append.name(), append.content().etag());
+      case NamespaceCommand.Rename rename -> Stream.of("rename", rename.source(), rename.target());
+      case NamespaceCommand.BeginSnapshot snapshot -> Stream.of("snapshot", snapshot.source(), snapshot.target());
     };
     return UUID.nameUUIDFromBytes(KeyBytes.of(parts.map(Object::toString).collect(Collectors.joining("\0"))));
   }

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Moves an object, or a whole folder by changing one entry in each tree. Objects keep their versions and times. */
 record Renames(Buckets buckets, Versions versions, Settings settings) {
-  TableReply rename(TableCommand.Rename rename, Moment now) {
+  NamespaceReply rename(NamespaceCommand.Rename rename, Moment now) {
     long from = buckets.folderToChange(rename.source().bucket());
     long to = buckets.folderToChange(rename.target().bucket());
     if (rename.source().isFolder() != rename.target().isFolder()) {
@@ -20,7 +20,7 @@ record Renames(Buckets buckets, Versions versions, Settings settings) {
           versions.removeCurrent(from, rename.source().key()).orElseThrow(() -> Buckets.missing(rename.source()));
       versions.put(to, rename.target().key(), object, now);
     }
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
   /** A locked version that has another key is as good as lost for the program that wrote it. */

@@ -1,7 +1,7 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.files.namespace.NamespaceCommand.BeginSnapshot;
 import io.flotilla.files.namespace.Rows.Row;
-import io.flotilla.files.namespace.TableCommand.BeginSnapshot;
 import io.flotilla.files.namespace.Version.StoredVersion;
 import io.flotilla.files.rules.Traits;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class Snapshots {
    * @param failure present while the copy is undone
    */
   record Running(long id, BeginSnapshot request, long sourceFolder, Names.Folder hidden, byte[] next, long objects,
-      Optional<TableReply.Refused> failure) {
+      Optional<NamespaceReply.Refused> failure) {
 
     Running after(byte[] key) {
       return new Running(id, request, sourceFolder, hidden.withKeyOf(key.length), KeyBytes.after(key), objects + 1, failure);
@@ -35,12 +35,12 @@ final class Snapshots {
 
     Running failed(Refusal refusal, String reason) {
       return new Running(id, request, sourceFolder, hidden, next, objects,
-          Optional.of(new TableReply.Refused(refusal, "%s was not created: %s".formatted(request.target(), reason))));
+          Optional.of(new NamespaceReply.Refused(refusal, "%s was not created: %s".formatted(request.target(), reason))));
     }
   }
 
   /** Kept for the node that waits for it. */
-  record Outcome(long objects, Optional<TableReply.Refused> failure, long endMillis) {}
+  record Outcome(long objects, Optional<NamespaceReply.Refused> failure, long endMillis) {}
 
   final Rows<Running> running = new Rows<>(_ -> ROW_BYTES, _ -> Rows.AT_ONCE);
   final Rows<Outcome> outcomes = new Rows<>(_ -> ROW_BYTES, Outcome::endMillis);
@@ -60,7 +60,7 @@ final class Snapshots {
     this.namespaceBytes = namespaceBytes;
   }
 
-  TableReply begin(BeginSnapshot request, Moment now) {
+  NamespaceReply begin(BeginSnapshot request, Moment now) {
     FolderName source = request.source();
     long top = buckets.folderToChange(source.bucket());
     if (!source.isValid() || !request.target().isFolder()) {
@@ -71,7 +71,7 @@ final class Snapshots {
         .filter(id -> !names.isEmpty(id)).orElseThrow(() -> Refusal.NO_SUCH_KEY.because("%s has no objects", source));
     copy(new Running(now.index(), request, folder, new Names.Folder(ids.next(), 0), KeyBytes.NONE, 0,
         Optional.empty()), now);
-    return new TableReply.SnapshotState(now.index(), Optional.empty());
+    return new NamespaceReply.SnapshotState(now.index(), Optional.empty());
   }
 
   /** Continues the oldest snapshot. */
@@ -161,11 +161,11 @@ final class Snapshots {
     return List.of(snapshot.request.source().bucket(), snapshot.request.target().bucket());
   }
 
-  TableReply state(long id) {
+  NamespaceReply state(long id) {
     if (running.get(KeyBytes.of(id)).isPresent()) {
-      return new TableReply.SnapshotState(id, Optional.empty());
+      return new NamespaceReply.SnapshotState(id, Optional.empty());
     }
     Outcome outcome = outcomes.get(KeyBytes.of(id)).orElseThrow(() -> Refusal.OUTCOME_UNKNOWN.because("the snapshot ended too long ago"));
-    return outcome.failure.isPresent() ? outcome.failure.get() : new TableReply.SnapshotState(id, Optional.of(outcome.objects));
+    return outcome.failure.isPresent() ? outcome.failure.get() : new NamespaceReply.SnapshotState(id, Optional.of(outcome.objects));
   }
 }

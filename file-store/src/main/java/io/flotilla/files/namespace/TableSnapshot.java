@@ -78,7 +78,7 @@ final class TableSnapshot {
   @Since(3)
   record RowsInFiles(SortedMap<String, Rows.Totals> totals) implements Item {}
 
-  record End(TableReply.Nodes nodes, long lastChunkId, long lastFolderId, long objects, long objectBytes) implements Item {}
+  record End(NamespaceReply.Nodes nodes, long lastChunkId, long lastFolderId, long objects, long objectBytes) implements Item {}
 
   private TableSnapshot() {}
 

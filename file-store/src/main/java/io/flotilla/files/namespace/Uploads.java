@@ -2,11 +2,11 @@ package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import io.flotilla.files.namespace.NamespaceCommand.CompleteUpload;
+import io.flotilla.files.namespace.NamespaceCommand.PartTag;
+import io.flotilla.files.namespace.NamespaceReply.PartInfo;
+import io.flotilla.files.namespace.NamespaceReply.UploadInfo;
 import io.flotilla.files.namespace.Rows.Row;
-import io.flotilla.files.namespace.TableCommand.CompleteUpload;
-import io.flotilla.files.namespace.TableCommand.PartTag;
-import io.flotilla.files.namespace.TableReply.PartInfo;
-import io.flotilla.files.namespace.TableReply.UploadInfo;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class Uploads {
         completion -> bytesOf(completion.info.headers()), Completion::endMillis);
   }
 
-  TableReply create(TableCommand.CreateUpload create, UploadTraits wanted, Moment now) {
+  NamespaceReply create(NamespaceCommand.CreateUpload create, UploadTraits wanted, Moment now) {
     writes.settings().checkLockable(buckets.folderOf(create.name().bucket()), wanted.traits());
     UploadInfo info = new UploadInfo(create.name().key(), now.index(), now.wallMillis());
     open.put(keyOf(create.name(), info.id()), new Upload(info, create.headers(), now.timeMillis() + create.lifetime().toMillis()));
@@ -66,16 +66,16 @@ final class Uploads {
     return info;
   }
 
-  TableReply describe(TableQuery.GetUpload query) {
+  NamespaceReply describe(NamespaceQuery.GetUpload query) {
     existing(query.name(), query.uploadId());
-    return new TableReply.FoundUpload(traitsOf(query.uploadId()));
+    return new NamespaceReply.FoundUpload(traitsOf(query.uploadId()));
   }
 
   private UploadTraits traitsOf(long id) {
     return traits.get(KeyBytes.of(id)).orElse(UploadTraits.NONE);
   }
 
-  TableReply putPart(TableCommand.PutPart put, Moment now) {
+  NamespaceReply putPart(NamespaceCommand.PutPart put, Moment now) {
     existing(put.name(), put.uploadId());
     Content content = put.content();
     chunks.name(content.pieces(), now);
@@ -85,7 +85,7 @@ final class Uploads {
     return info;
   }
 
-  TableReply complete(CompleteUpload complete, Optional<Checksum> checksum, Moment now) {
+  NamespaceReply complete(CompleteUpload complete, Optional<Checksum> checksum, Moment now) {
     Optional<Completion> earlier = completed.get(keyOf(complete.name(), complete.uploadId()));
     if (earlier.isPresent() && earlier.get().info.etag().equals(complete.etag())) {
       return writes.writtenEarlier(complete.name(), earlier.get().info);
@@ -95,8 +95,8 @@ final class Uploads {
     Content content = new Content(piecesOf(complete, chosen), complete.etag(), checksum);
     List<PartSummary> summaries = now.level() < Namespace.LEVEL_ON_DISK ? List.of()
         : chosen.stream().map(part -> summaryOf(part.info, checksum)).toList();
-    TableReply.Stored written =
-        writes.put(new TableCommand.Put(complete.name(), content, upload.value().headers, complete.condition()),
+    NamespaceReply.Stored written =
+        writes.put(new NamespaceCommand.Put(complete.name(), content, upload.value().headers, complete.condition()),
         traitsOf(complete.uploadId()).traits(), summaries, now);
     remove(upload, now);
     completed.put(upload.key(), new Completion(written.info(), now.timeMillis() + complete.limits().repeatableFor().toMillis()));
@@ -111,7 +111,7 @@ final class Uploads {
 
   private List<Part> partsOf(CompleteUpload complete) {
     checkOrder(complete.parts());
-    TableCommand.UploadLimits limits = complete.limits();
+    NamespaceCommand.UploadLimits limits = complete.limits();
     List<Part> chosen = complete.parts().stream().map(tag -> part(complete.uploadId(), tag)).toList();
     for (Part part : chosen.subList(0, chosen.size() - 1)) {
       if (part.info.sizeBytes() < limits.minPartBytes()) {
@@ -123,7 +123,7 @@ final class Uploads {
   }
 
   private static List<Piece> piecesOf(CompleteUpload complete, List<Part> chosen) {
-    TableCommand.UploadLimits limits = complete.limits();
+    NamespaceCommand.UploadLimits limits = complete.limits();
     List<Piece> pieces = chosen.stream().flatMap(part -> part.pieces.stream()).toList();
     if (pieces.size() > limits.maxPieces() || Piece.lengthOf(pieces) > limits.maxObjectBytes()) {
       throw Refusal.TOO_LARGE.because("%s would have %s bytes in %s pieces: an object must have at most %s bytes and %s pieces",
@@ -149,9 +149,9 @@ final class Uploads {
         .orElseThrow(() -> Refusal.INVALID_PART.because("the upload has no part %s with the ETag %s", tag.number(), tag.etag()));
   }
 
-  TableReply abort(TableCommand.AbortUpload abort, Moment now) {
+  NamespaceReply abort(NamespaceCommand.AbortUpload abort, Moment now) {
     remove(existing(abort.name(), abort.uploadId()), now);
-    return new TableReply.Done();
+    return new NamespaceReply.Done();
   }
 
   /** Returns the number of rows and pieces that this has cost. */
@@ -203,11 +203,11 @@ final class Uploads {
     return work;
   }
 
-  TableReply list(TableQuery.ListUploads query) {
+  NamespaceReply list(NamespaceQuery.ListUploads query) {
     long bucket = buckets.folderOf(query.listing().bucket());
     byte[] start = KeyBytes.after(positionOf(query.listing().after(), query.afterId().orElse(Long.MAX_VALUE)));
     Page<UploadInfo> page = Page.of(query.listing(), start, from -> ceiling(bucket, from));
-    return new TableReply.UploadPage(page.items(), page.commonPrefixes(), page.next());
+    return new NamespaceReply.UploadPage(page.items(), page.commonPrefixes(), page.next());
   }
 
   /** The first upload whose position is not below these bytes. */
@@ -217,12 +217,12 @@ final class Uploads {
         .map(info -> new Page.Item<>(positionOf(info.key(), info.id()), info.key(), info));
   }
 
-  TableReply listParts(TableQuery.ListParts query) {
+  NamespaceReply listParts(NamespaceQuery.ListParts query) {
     existing(query.name(), query.uploadId());
     int maxItems = Math.clamp(query.maxItems(), 0, Listing.MAX_ITEMS);
     byte[] from = KeyBytes.after(KeyBytes.of(query.uploadId(), query.afterNumber()));
     List<Row<Part>> rows = parts.page(KeyBytes.of(query.uploadId()), from, maxItems + 1);
-    return new TableReply.PartPage(rows.stream().limit(maxItems).map(row -> row.value().info).toList(), rows.size() > maxItems);
+    return new NamespaceReply.PartPage(rows.stream().limit(maxItems).map(row -> row.value().info).toList(), rows.size() > maxItems);
   }
 
   private Row<Upload> existing(ObjectName name, long id) {

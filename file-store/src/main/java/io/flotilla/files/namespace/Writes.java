@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The commands that put, copy, amend and delete objects. */
 record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chunks, Reads reads) {
-  TableReply.Stored put(TableCommand.Put put, Traits traits, List<PartSummary> parts, Moment now) {
+  NamespaceReply.Stored put(NamespaceCommand.Put put, Traits traits, List<PartSummary> parts, Moment now) {
     long top = buckets.folderToChange(put.name().bucket());
     buckets.check(put.name(), put.condition());
     settings.checkLockable(top, traits);
@@ -27,74 +27,74 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
   }
 
   /** Nodes of level 2 know only the plain reply. Their buckets have no settings. */
-  private TableReply.Stored written(long top, String key, StoredVersion version) {
+  private NamespaceReply.Stored written(long top, String key, StoredVersion version) {
     Optional<Lifecycle.Expiry> expiry = reads.expiryOf(top, key, version);
     return version.hasId() || expiry.isPresent()
-        ? new TableReply.WrittenVersion(version.info(), version.id(), expiry) : new TableReply.Written(version.info());
+        ? new NamespaceReply.WrittenVersion(version.info(), version.id(), expiry) : new NamespaceReply.Written(version.info());
   }
 
   /** The reply to a write that is repeated. */
-  TableReply writtenEarlier(ObjectName name, ObjectInfo info) {
+  NamespaceReply writtenEarlier(ObjectName name, ObjectInfo info) {
     long top = buckets.folderOf(name.bucket());
     boolean hasId = versions.withSequence(top, name.key(), info.version()).map(kept -> kept.version().hasId())
         .orElse(settings.isVersioningEnabled(top));
-    return hasId ? new TableReply.WrittenVersion(info, new VersionId(info.version()), Optional.empty())
-        : new TableReply.Written(info);
+    return hasId ? new NamespaceReply.WrittenVersion(info, new VersionId(info.version()), Optional.empty())
+        : new NamespaceReply.Written(info);
   }
 
-  TableReply copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits, Moment now) {
+  NamespaceReply copy(NamespaceCommand.Copy copy, boolean isOfAnyVersion, Traits traits, Moment now) {
     StoredVersion source = isOfAnyVersion ? anyVersionOf(copy) : reads.object(copy.source());
     if (source.sequence() != copy.sourceVersion() || !source.info().etag().equals(copy.sourceEtag())) {
       throw changed(copy);
     }
     Content content = new Content(source.pieces(), source.info().etag(), source.info().checksum());
-    return put(new TableCommand.Put(copy.target(), content, copy.headers(), copy.condition()), traits, source.parts(), now);
+    return put(new NamespaceCommand.Put(copy.target(), content, copy.headers(), copy.condition()), traits, source.parts(), now);
   }
 
-  private StoredVersion anyVersionOf(TableCommand.Copy copy) {
+  private StoredVersion anyVersionOf(NamespaceCommand.Copy copy) {
     return versions.withSequence(buckets.folderOf(copy.source().bucket()), copy.source().key(), copy.sourceVersion())
         .map(KeptVersion::version).filter(StoredVersion.class::isInstance).map(StoredVersion.class::cast)
         .orElseThrow(() -> changed(copy));
   }
 
-  private static StoreException changed(TableCommand.Copy copy) {
+  private static StoreException changed(NamespaceCommand.Copy copy) {
     return Refusal.SOURCE_CHANGED.because("%s has changed", copy.source());
   }
 
-  TableReply delete(List<TableCommand.Deletion> deletions, Moment now) {
-    List<TableReply.Removal> removals = delete(new TableCommand.DeleteVersions(
-        deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty())).toList(),
+  NamespaceReply delete(List<NamespaceCommand.Deletion> deletions, Moment now) {
+    List<NamespaceReply.Removal> removals = delete(new NamespaceCommand.DeleteVersions(
+        deletions.stream().map(deletion -> new NamespaceCommand.VersionDeletion(deletion, Optional.empty())).toList(),
             false), now)
         .removals();
-    return removals.stream().anyMatch(removal -> removal.marker().isPresent()) ? new TableReply.Removals(removals)
-        : new TableReply.Deleted(removals.stream().map(TableReply.Removal::refusal).toList());
+    return removals.stream().anyMatch(removal -> removal.marker().isPresent()) ? new NamespaceReply.Removals(removals)
+        : new NamespaceReply.Deleted(removals.stream().map(NamespaceReply.Removal::refusal).toList());
   }
 
-  TableReply.Removals delete(TableCommand.DeleteVersions delete, Moment now) {
+  NamespaceReply.Removals delete(NamespaceCommand.DeleteVersions delete, Moment now) {
     delete.deletions().forEach(each -> buckets.folderToChange(each.deletion().name().bucket()));
-    List<TableReply.Removal> removals = new ArrayList<>();
-    for (TableCommand.VersionDeletion each : delete.deletions()) {
+    List<NamespaceReply.Removal> removals = new ArrayList<>();
+    for (NamespaceCommand.VersionDeletion each : delete.deletions()) {
       ObjectName name = each.deletion().name();
-      removals.add(buckets.refusalOf(name, each.deletion().condition()).map(TableReply.Removal::refused)
+      removals.add(buckets.refusalOf(name, each.deletion().condition()).map(NamespaceReply.Removal::refused)
           .orElseGet(() -> delete(name, each.id(), delete.bypassesGovernance(), now)));
     }
-    return new TableReply.Removals(removals);
+    return new NamespaceReply.Removals(removals);
   }
 
-  private TableReply.Removal delete(ObjectName name, Optional<VersionId> id, boolean bypassesGovernance, Moment now) {
+  private NamespaceReply.Removal delete(ObjectName name, Optional<VersionId> id, boolean bypassesGovernance, Moment now) {
     long top = buckets.folderOf(name.bucket());
     if (id.isEmpty()) {
-      return new TableReply.Removal(Optional.empty(), versions.delete(top, name.key(), now).map(Version::id));
+      return new NamespaceReply.Removal(Optional.empty(), versions.delete(top, name.key(), now).map(Version::id));
     }
     Optional<KeptVersion> kept = versions.find(top, name.key(), id);
     if (kept.isPresent() && !versions.remove(top, name.key(), kept.get(), bypassesGovernance, now)) {
-      return TableReply.Removal.refused(Refusal.LOCKED);
+      return NamespaceReply.Removal.refused(Refusal.LOCKED);
     }
     boolean wasMarker = kept.filter(found -> found.version() instanceof Version.DeleteMarker).isPresent();
-    return new TableReply.Removal(Optional.empty(), id.filter(_ -> wasMarker));
+    return new NamespaceReply.Removal(Optional.empty(), id.filter(_ -> wasMarker));
   }
 
-  TableReply amend(TableCommand.Amend amend, Moment now) {
+  NamespaceReply amend(NamespaceCommand.Amend amend, Moment now) {
     ObjectName name = amend.name();
     long top = buckets.folderToChange(name.bucket());
     KeptVersion kept = reads.version(name, amend.id());
@@ -106,10 +106,10 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     Traits traits = amended(object.traits(), amend, now);
     settings.checkLockable(top, traits);
     versions.amend(top, name.key(), kept, object.withTraits(traits));
-    return new TableReply.WrittenVersion(object.info(), object.id(), Optional.empty());
+    return new NamespaceReply.WrittenVersion(object.info(), object.id(), Optional.empty());
   }
 
-  private static Traits amended(Traits traits, TableCommand.Amend amend, Moment now) {
+  private static Traits amended(Traits traits, NamespaceCommand.Amend amend, Moment now) {
     return switch (amend.amendment()) {
       case Amendment.SetTags(var tags) -> traits.withTags(tags);
       case Amendment.SetLegalHold(boolean isOn) -> traits.withLegalHold(isOn);

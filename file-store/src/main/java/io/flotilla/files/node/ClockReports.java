@@ -1,8 +1,8 @@
 package io.flotilla.files.node;
 
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -23,10 +23,10 @@ public final class ClockReports {
   public void maybeReport() {
     boolean isDue = reportedNanos.isEmpty() || node.threads().hasPassed(INTERVAL, reportedNanos.getAsLong());
     if (isDue && node.namespace().mayBeAtLevel3()) {
-      Set<String> announced = node.namespace().ask(new TableQuery.GetNodes(), TableReply.Nodes.class).nodes().keySet();
+      Set<String> announced = node.namespace().ask(new NamespaceQuery.GetNodes(), NamespaceReply.Nodes.class).nodes().keySet();
       List<String> removed = announced.stream().filter(node.presence()::isRemoved).toList();
-      node.namespace().execute(new TableCommand.ReportClock(node.self(), node.platform().wallClock().millis(), removed),
-          TableReply.Done.class);
+      node.namespace().execute(new NamespaceCommand.ReportClock(node.self(), node.platform().wallClock().millis(), removed),
+          NamespaceReply.Done.class);
       reportedNanos = OptionalLong.of(node.threads().nanos());
     }
   }

@@ -36,19 +36,19 @@ public final class Copies {
   }
 
   /** Fills the buffer with the block group's blocks after the first {@code known} bytes of data. Returns whether each has a good copy. */
-  public boolean read(Piece run, int known, byte[] buffer) {
+  public boolean read(Piece group, int known, byte[] buffer) {
     int good = known;
-    for (int before = -1; before < good && good < run.length(); ) {
+    for (int before = -1; before < good && good < group.length(); ) {
       before = good;
-      for (Iterator<String> next = sources.iterator(); next.hasNext() && good < run.length(); ) {
-        OptionalInt more = readFrom(next.next(), run.slice(good, run.length()), buffer, Piece.storedBytes(good));
+      for (Iterator<String> next = sources.iterator(); next.hasNext() && good < group.length(); ) {
+        OptionalInt more = readFrom(next.next(), group.slice(good, group.length()), buffer, Piece.storedBytes(good));
         good += more.orElse(0);
         if (more.isEmpty()) {
           next.remove();
         }
       }
     }
-    return good == run.length();
+    return good == group.length();
   }
 
   public boolean hasOwn() {

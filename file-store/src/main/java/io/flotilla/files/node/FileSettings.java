@@ -2,7 +2,7 @@ package io.flotilla.files.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.placement.PlacementSettings;
-import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record FileSettings(int replicationFactor, int chunkBytes, Duration holdTime, Duration memberTimeout, Duration requestTimeout,
     long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance,
-    TableCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep,
+    NamespaceCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep,
     Duration complianceLimit) {
 
   public static final String BLOCK = "flotilla.files";
@@ -47,7 +47,7 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
         block.duration("upload-lifetime", SECOND, YEAR),
         block.isAuto("buffer-size") ? Runtime.getRuntime().maxMemory() / HEAP_SHARE : block.size("buffer-size", 1 << 20, 1L << 40),
         PlacementSettings.from(root).balance(),
-        new TableCommand.SnapshotLimits(block.integer("snapshot-step", 1, 100_000), RaftGroupSettings.from(root).maxStateBytes(),
+        new NamespaceCommand.SnapshotLimits(block.integer("snapshot-step", 1, 100_000), RaftGroupSettings.from(root).maxStateBytes(),
             Duration.ofHours(1)),
         RaftGroupSettings.from(root).recordsInMemoryBytes().isPresent(),
         block.duration("lifecycle-day", Duration.ofMillis(100), Duration.ofDays(1)),

@@ -5,14 +5,14 @@ import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceMachine;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.platform.FilePlatform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class NamespaceClient {
   }
 
   /** Sends the bare command while the namespace is below level 3. */
-  public <R extends TableReply> R executeAttempt(TableCommand.Attempted attempted, Class<R> replyType) {
+  public <R extends NamespaceReply> R executeAttempt(NamespaceCommand.Attempted attempted, Class<R> replyType) {
     if (mayBeAtLevel3()) {
       try {
         return execute(attempted, replyType);
@@ -70,7 +70,7 @@ public final class NamespaceClient {
   }
 
   /** Repeats the command while a snapshot keeps its bucket from changing. */
-  public <R extends TableReply> R execute(TableCommand command, Class<R> replyType) {
+  public <R extends NamespaceReply> R execute(NamespaceCommand command, Class<R> replyType) {
     long startNanos = platform.threads().nanos();
     while (true) {
       try {
@@ -88,10 +88,10 @@ public final class NamespaceClient {
   public long awaitSnapshot(long id) {
     try {
       while (true) {
-        byte[] query = TableQuery.CODEC.encode(new TableQuery.GetSnapshot(id));
+        byte[] query = NamespaceQuery.CODEC.encode(new NamespaceQuery.GetSnapshot(id));
         CompletionStage<Result> result = machine.queryNow(query, settings.requestTimeout())
             .thenApply(answer -> answer instanceof Result.NotApplied(var detail, _) ? new Result.Unknown(detail) : answer);
-        if (await(result, Refusal.OUTCOME_UNKNOWN) instanceof TableReply.SnapshotState(_, var objects) && objects.isPresent()) {
+        if (await(result, Refusal.OUTCOME_UNKNOWN) instanceof NamespaceReply.SnapshotState(_, var objects) && objects.isPresent()) {
           return objects.get();
         }
         platform.threads().sleep(SNAPSHOT_PAUSE);
@@ -101,29 +101,29 @@ public final class NamespaceClient {
     }
   }
 
-  private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
+  private <R extends NamespaceReply> R executeOnce(NamespaceCommand command, Class<R> replyType) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
-    TableCommand bare = bareOf(command);
-    boolean endsHold = bare instanceof TableCommand.Amend(_, _, Amendment.SetLegalHold(boolean isOn)) && !isOn;
-    CompletionStage<Result> result = bare instanceof TableCommand.Reclaiming || endsHold
+    NamespaceCommand bare = bareOf(command);
+    boolean endsHold = bare instanceof NamespaceCommand.Amend(_, _, Amendment.SetLegalHold(boolean isOn)) && !isOn;
+    CompletionStage<Result> result = bare instanceof NamespaceCommand.Reclaiming || endsHold
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
     return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
   }
 
-  private static TableCommand bareOf(TableCommand command) {
+  private static NamespaceCommand bareOf(NamespaceCommand command) {
     return switch (command) {
-      case TableCommand.Attempted attempted  -> bareOf(attempted.command());
-      case TableCommand.WithoutAdmin limited -> limited.command();
+      case NamespaceCommand.Attempted attempted  -> bareOf(attempted.command());
+      case NamespaceCommand.WithoutAdmin limited -> limited.command();
       default                                -> command;
     };
   }
 
-  public <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
-    return replyType.cast(await(machine.queryNow(TableQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
+  public <R extends NamespaceReply> R ask(NamespaceQuery query, Class<R> replyType) {
+    return replyType.cast(await(machine.queryNow(NamespaceQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
   }
 
   /** Empty if the replica is an older program. */
-  public <R extends TableReply> Optional<R> askIfKnown(TableQuery query, Class<R> replyType) {
+  public <R extends NamespaceReply> Optional<R> askIfKnown(NamespaceQuery query, Class<R> replyType) {
     try {
       return Optional.of(ask(query, replyType));
     } catch (StoreException failure) {
@@ -134,7 +134,7 @@ public final class NamespaceClient {
     }
   }
 
-  private TableReply await(CompletionStage<Result> stage, Refusal ifUnknown) {
+  private NamespaceReply await(CompletionStage<Result> stage, Refusal ifUnknown) {
     CompletableFuture<Result> result = stage.toCompletableFuture();
     try {
       if (!platform.threads().await(result, replyLimit)) {
@@ -144,7 +144,7 @@ public final class NamespaceClient {
       throw ifUnknown.because("the node is stopping");
     }
     return switch (result.join()) {
-      case Result.Replied(var bytes)        -> accepted(TableReply.CODEC.decodeTrusted(bytes));
+      case Result.Replied(var bytes)        -> accepted(NamespaceReply.CODEC.decodeTrusted(bytes));
       case Result.NotApplied refused        -> throw new StoreException(refused.isFull() ? Refusal.FULL : Refusal.UNAVAILABLE, refused.detail());
       case Result.TooLarge(var detail)      -> throw new StoreException(Refusal.TOO_LARGE, detail);
       case Result.Unknown(var detail)       -> throw new StoreException(ifUnknown, detail);
@@ -153,8 +153,8 @@ public final class NamespaceClient {
     };
   }
 
-  private static TableReply accepted(TableReply reply) {
-    if (reply instanceof TableReply.Refused(var refusal, var message)) {
+  private static NamespaceReply accepted(NamespaceReply reply) {
+    if (reply instanceof NamespaceReply.Refused(var refusal, var message)) {
       // Only the text says so if the group is below level 3, or if its replica runs release 1.1.0.
       boolean needsUpgrade = refusal == Refusal.NEEDS_UPGRADE || message.startsWith(NamespaceMachine.CANNOT_READ);
       throw needsUpgrade
@@ -165,20 +165,20 @@ public final class NamespaceClient {
   }
 
   public Optional<Chunk> chunk(long id) {
-    return ask(new TableQuery.GetChunk(id), TableReply.ChunkState.class).chunk();
+    return ask(new NamespaceQuery.GetChunk(id), NamespaceReply.ChunkState.class).chunk();
   }
 
   /** Returns the chunk after the command, unless it has left the namespace. */
   public Optional<Chunk> seal(long id) {
-    return execute(new TableCommand.Seal(id), TableReply.ChunkState.class).chunk();
+    return execute(new NamespaceCommand.Seal(id), NamespaceReply.ChunkState.class).chunk();
   }
 
   /** For a sealed chunk, the result has at least the pieces that are live when the call returns. */
   public List<Piece> livePieces(long chunk) {
     List<Piece> pieces = new ArrayList<>();
-    TableReply.PiecePage page;
+    NamespaceReply.PiecePage page;
     do {
-      page = ask(new TableQuery.ListPieces(chunk, pieces.isEmpty() ? 0 : pieces.getLast().offset() + 1), TableReply.PiecePage.class);
+      page = ask(new NamespaceQuery.ListPieces(chunk, pieces.isEmpty() ? 0 : pieces.getLast().offset() + 1), NamespaceReply.PiecePage.class);
       pieces.addAll(page.pieces());
     } while (page.hasMore());
     return pieces;

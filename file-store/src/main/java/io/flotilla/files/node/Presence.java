@@ -7,11 +7,11 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
 import io.flotilla.files.namespace.Announcement;
 import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.text.Printable;
@@ -73,14 +73,14 @@ public final class Presence {
     if (chains.platform().threads().await(newer, REGISTRY_LIMIT)) {
       newer.join().ifPresent(read -> registry = read);
     }
-    TableReply.Nodes nodes = readNodes();
+    NamespaceReply.Nodes nodes = readNodes();
     if (!ownsFolder && !mayOwnFolder(nodes.tableId())) {
       return;
     }
     capacityBytes = capacityBytes == 0 ? disk.capacityBytes() : capacityBytes;
     Announcement own = new Announcement(port, capacityBytes, chains.local().isFull());
     if (!own.equals(nodes.nodes().get(port.node()))) {
-      nodes = namespace.execute(new TableCommand.Announce(own, tableIdIfFirst), TableReply.Nodes.class);
+      nodes = namespace.execute(new NamespaceCommand.Announce(own, tableIdIfFirst), NamespaceReply.Nodes.class);
     }
     if (disk.readNote(TABLE_ID).isEmpty()) {
       disk.writeNote(TABLE_ID, nodes.tableId().orElseThrow().toString());
@@ -103,11 +103,11 @@ public final class Presence {
     return entry != null && entry.state() == NodeState.REMOVED;
   }
 
-  private TableReply.Nodes readNodes() {
-    return namespace.ask(new TableQuery.GetNodes(), TableReply.Nodes.class);
+  private NamespaceReply.Nodes readNodes() {
+    return namespace.ask(new NamespaceQuery.GetNodes(), NamespaceReply.Nodes.class);
   }
 
-  private Roster use(TableReply.Nodes nodes) {
+  private Roster use(NamespaceReply.Nodes nodes) {
     Roster latest = Roster.of(nodes.nodes().values(), registry, settings);
     roster = Optional.of(latest);
     return latest;

@@ -6,8 +6,8 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.node.NamespaceClient;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -67,7 +67,7 @@ public final class ChunkEraser implements Service {
       if (!(askNamespace() instanceof MachineClient.Result.Replied(var reply))) {
         return Optional.of("cannot check its chunks, because the group does not answer (try again, or delete its folder files)");
       }
-      if (stored.equals(((TableReply.Nodes) TableReply.CODEC.decodeTrusted(reply)).tableId().map(UUID::toString))) {
+      if (stored.equals(((NamespaceReply.Nodes) NamespaceReply.CODEC.decodeTrusted(reply)).tableId().map(UUID::toString))) {
         new DeletionNote(node.folderId().orElseThrow(), generation, stored.get()).writeTo(folder);
         watcher.execute(this::eraseWhenRemoved);
       }
@@ -79,7 +79,7 @@ public final class ChunkEraser implements Service {
 
   private MachineClient.Result askNamespace() {
     return new MachineClient(NamespaceClient.KIND, node.groups(), node.directory(), NO_SESSION)
-        .queryNow(TableQuery.CODEC.encode(new TableQuery.GetNodes()), NAMESPACE_LIMIT).toCompletableFuture().join();
+        .queryNow(NamespaceQuery.CODEC.encode(new NamespaceQuery.GetNodes()), NAMESPACE_LIMIT).toCompletableFuture().join();
   }
 
   private void eraseWhenRemoved() {

@@ -2,9 +2,9 @@ package io.flotilla.files.round;
 
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
 import java.io.IOException;
@@ -121,8 +121,8 @@ public final class ChunkReconciler {
   }
 
   private boolean join(Chunk chunk, Roster roster) {
-    TableCommand join = new TableCommand.Join(chunk.id(), chunk.epoch(), node.self(), Task.replacedIn(chunk, roster), roster.chainSize());
-    return node.namespace().execute(join, TableReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
+    NamespaceCommand join = new NamespaceCommand.Join(chunk.id(), chunk.epoch(), node.self(), Task.replacedIn(chunk, roster), roster.chainSize());
+    return node.namespace().execute(join, NamespaceReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
   }
 
   private Rebuilder.Outcome rebuild(Chunk chunk) throws IOException {

@@ -86,25 +86,25 @@ final class Rebuilder {
       int step = salvages ? Piece.BLOCK_BYTES : Blocks.GROUP_BYTES;
       boolean isWhole = true;
       for (int done = 0; done < piece.length() && (isWhole || salvages); done += step) {
-        isWhole &= ofRun(piece.slice(done, step));
+        isWhole &= ofGroup(piece.slice(done, step));
       }
       return isWhole;
     }
 
-    private boolean ofRun(Piece run) throws IOException {
-      boolean isGood = copies.read(run, hasFile ? readOwn(run) : 0, buffer);
+    private boolean ofGroup(Piece group) throws IOException {
+      boolean isGood = copies.read(group, hasFile ? readOwn(group) : 0, buffer);
       if (isGood) {
-        file.write(run.offset(), buffer, run.storedBytes());
-        copiedBytes.add(run.storedBytes());
+        file.write(group.offset(), buffer, group.storedBytes());
+        copiedBytes.add(group.storedBytes());
       }
-      pace.after(run.storedBytes());
+      pace.after(group.storedBytes());
       return isGood;
     }
 
     /** Only here is a bad block surely damage. A reader's piece may have died meanwhile, and have become a hole. */
-    private int readOwn(Piece run) {
-      int good = node.local().read(run, buffer, 0).orElse(0);
-      if (good < run.length() && chunk.chain().contains(node.self())) {
+    private int readOwn(Piece group) {
+      int good = node.local().read(group, buffer, 0).orElse(0);
+      if (good < group.length() && chunk.chain().contains(node.self())) {
         LOG.warn("Chunk {} is damaged on this node's disk, and is rebuilt from other copies", chunk.id());
         damagedBlocks.increment();
       }

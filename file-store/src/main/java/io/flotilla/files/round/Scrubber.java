@@ -2,9 +2,9 @@ package io.flotilla.files.round;
 
 import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,9 +71,9 @@ public final class Scrubber {
 
   private List<Long> ownChunksAfter(long id) {
     List<Long> own = new ArrayList<>();
-    TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), id, true);
+    NamespaceReply.ChunkPage page = new NamespaceReply.ChunkPage(List.of(), id, true);
     while (page.hasMore()) {
-      page = node.namespace().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
+      page = node.namespace().ask(new NamespaceQuery.ListChunks(page.upToId()), NamespaceReply.ChunkPage.class);
       page.chunks().stream().filter(chunk -> chunk.chain().contains(node.self())).forEach(chunk -> own.add(chunk.id()));
     }
     return own;
@@ -81,15 +81,15 @@ public final class Scrubber {
 
   /** A failed read makes the chunk a suspect. */
   private void scrub(long chunk, byte[] buffer) {
-    List<Piece> runs = node.namespace().livePieces(chunk).stream().flatMap(piece -> Blocks.groupsOf(piece).stream()).toList();
-    if (!runs.isEmpty() && node.local().storedBytes(chunk).isEmpty()) {
+    List<Piece> groups = node.namespace().livePieces(chunk).stream().flatMap(piece -> Blocks.groupsOf(piece).stream()).toList();
+    if (!groups.isEmpty() && node.local().storedBytes(chunk).isEmpty()) {
       node.local().suspects().add(chunk);
     }
-    for (Piece run : runs) {
-      if (node.local().read(run, buffer, 0).orElse(0) < run.length()) {
+    for (Piece group : groups) {
+      if (node.local().read(group, buffer, 0).orElse(0) < group.length()) {
         return;
       }
-      pace.after(run.storedBytes());
+      pace.after(group.storedBytes());
     }
   }
 

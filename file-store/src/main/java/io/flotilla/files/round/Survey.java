@@ -1,8 +1,8 @@
 package io.flotilla.files.round;
 
 import io.flotilla.files.namespace.Chunk;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
 import java.io.IOException;
@@ -41,9 +41,9 @@ final class Survey {
   void run() throws IOException {
     Roster roster = node.presence().roster();
     Set<Long> suspects = new TreeSet<>(node.local().suspects());
-    Optional<TableReply.ChangedChunks> news =
-        node.namespace().askIfKnown(new TableQuery.ListChangedChunks(lastIndex), TableReply.ChangedChunks.class);
-    Optional<List<TableReply.ChangedChunk>> changes = news.flatMap(TableReply.ChangedChunks::changes);
+    Optional<NamespaceReply.ChangedChunks> news =
+        node.namespace().askIfKnown(new NamespaceQuery.ListChangedChunks(lastIndex), NamespaceReply.ChangedChunks.class);
+    Optional<List<NamespaceReply.ChangedChunk>> changes = news.flatMap(NamespaceReply.ChangedChunks::changes);
     if (changes.isEmpty() || --roundsUntilAll <= 0 || !lastRoster.equals(Optional.of(roster))) {
       lookAtAll(roster);
     } else {
@@ -53,7 +53,7 @@ final class Survey {
     }
     suspects.removeAll(tasks.keySet());
     node.local().suspects().removeAll(suspects);
-    lastIndex = news.map(TableReply.ChangedChunks::index).orElse(0L);
+    lastIndex = news.map(NamespaceReply.ChangedChunks::index).orElse(0L);
     lastRoster = Optional.of(roster);
   }
 
@@ -61,9 +61,9 @@ final class Survey {
     NavigableSet<Long> garbage = files.list();
     Set<Long> ended = new TreeSet<>(tasks.keySet());
     long count = 0;
-    TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), 0, true);
+    NamespaceReply.ChunkPage page = new NamespaceReply.ChunkPage(List.of(), 0, true);
     while (page.hasMore()) {
-      page = node.namespace().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
+      page = node.namespace().ask(new NamespaceQuery.ListChunks(page.upToId()), NamespaceReply.ChunkPage.class);
       for (Chunk chunk : page.chunks()) {
         garbage.remove(chunk.id());
         ended.remove(chunk.id());

@@ -110,7 +110,7 @@ final class BlockGroupWriter implements Pins.Owner {
     for (int i = 0; i < unconfirmed.size(); i++) {
       Write write = unconfirmed.get(i);
       if (write.chunk() == failed) {
-        unconfirmed.set(i, send(write.buffer(), write.run().length()));
+        unconfirmed.set(i, send(write.buffer(), write.group().length()));
         failed.release();
       }
     }
@@ -118,14 +118,14 @@ final class BlockGroupWriter implements Pins.Owner {
 
   /** The growing piece keeps one use of its chunk, so that the chunk is not sealed. */
   private void onConfirmed(Write write) {
-    Optional<Piece> longer = growing.flatMap(last -> last.piece.joinedWith(write.run()));
+    Optional<Piece> longer = growing.flatMap(last -> last.piece.joinedWith(write.group()));
     if (longer.isPresent()) {
       write.chunk().release();
     } else {
       finishPiece();
     }
-    growing = Optional.of(new Growing(write.chunk(), longer.orElse(write.run())));
-    streams.bytesIn.add(write.run().length());
+    growing = Optional.of(new Growing(write.chunk(), longer.orElse(write.group())));
+    streams.bytesIn.add(write.group().length());
   }
 
   private void finishPiece() {

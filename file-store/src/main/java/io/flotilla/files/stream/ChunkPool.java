@@ -2,10 +2,10 @@ package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Chains;
 import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.node.Permits;
@@ -95,8 +95,8 @@ final class ChunkPool {
   /** An unknown outcome leaves at most an empty chunk, which the namespace removes. For the client, nothing has changed. */
   private long newId(long seed, List<ChunkPort> members) {
     try {
-      TableCommand open = new TableCommand.Open(seed, members.stream().map(ChunkPort::node).toList());
-      return node.namespace().execute(open, TableReply.ChunkState.class).chunk().orElseThrow().id();
+      NamespaceCommand open = new NamespaceCommand.Open(seed, members.stream().map(ChunkPort::node).toList());
+      return node.namespace().execute(open, NamespaceReply.ChunkState.class).chunk().orElseThrow().id();
     } catch (StoreException failure) {
       throw failure.refusal() == Refusal.OUTCOME_UNKNOWN ? Refusal.UNAVAILABLE.because("%s does not answer", NamespaceClient.GROUP) : failure;
     }

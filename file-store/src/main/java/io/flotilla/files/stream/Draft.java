@@ -24,7 +24,7 @@ public final class Draft extends OutputStream {
   private final Streams streams;
   private final long maxBytes;
   private final MessageDigest digest = newMd5();
-  private final BlockGroupWriter runs;
+  private final BlockGroupWriter writer;
   private byte[] buffer = NO_BUFFER;
   private int filled;
   private long sizeBytes;
@@ -34,7 +34,7 @@ public final class Draft extends OutputStream {
   Draft(Streams streams, long maxBytes) {
     this.streams = streams;
     this.maxBytes = maxBytes;
-    this.runs = new BlockGroupWriter(streams, maxBytes > Blocks.GROUP_BYTES);
+    this.writer = new BlockGroupWriter(streams, maxBytes > Blocks.GROUP_BYTES);
   }
 
   public static MessageDigest newMd5() {
@@ -89,7 +89,7 @@ public final class Draft extends OutputStream {
     }
     if (filled == Blocks.GROUP_BYTES) {
       sendBuffer();
-      buffer = runs.nextBuffer();
+      buffer = writer.nextBuffer();
     } else if (buffer.length == 0) {
       buffer = streams.buffers.take(maxBytes);
     }
@@ -103,7 +103,7 @@ public final class Draft extends OutputStream {
   }
 
   private void sendBuffer() {
-    runs.write(buffer, filled);
+    writer.write(buffer, filled);
     buffer = NO_BUFFER;
     filled = 0;
   }
@@ -123,7 +123,7 @@ public final class Draft extends OutputStream {
     if (filled > 0) {
       sendBuffer();
     }
-    Content content = new Content(runs.finish(), HexFormat.of().formatHex(md5()), checksum);
+    Content content = new Content(writer.finish(), HexFormat.of().formatHex(md5()), checksum);
     try {
       return command.apply(content);
     } catch (StoreException failure) {
@@ -138,7 +138,7 @@ public final class Draft extends OutputStream {
   public void close() {
     if (!isClosed) {
       isClosed = true;
-      runs.close();
+      writer.close();
       streams.buffers.giveBack(buffer);
     }
   }

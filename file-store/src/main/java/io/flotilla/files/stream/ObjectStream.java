@@ -141,28 +141,28 @@ public final class ObjectStream extends InputStream {
     Piece piece = nextPiece();
     int unwanted = (int) positionInPiece % Piece.BLOCK_BYTES;
     int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.GROUP_BYTES);
-    Piece run = piece.slice((int) positionInPiece - unwanted,
+    Piece group = piece.slice((int) positionInPiece - unwanted,
         Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
-    fetch(run);
+    fetch(group);
     next = unwanted;
-    end = Math.min(wantedEnd, run.length());
+    end = Math.min(wantedEnd, group.length());
     positionInPiece += end - next;
     streams.bytesOut.add(end - next);
   }
 
   /** If no known copy is good, the chunk may have moved, or its members may have restarted. */
-  private void fetch(Piece run) {
+  private void fetch(Piece group) {
     FileNode node = streams.node;
-    if (!tryCopies(run)) {
-      copies = node.namespace().chunk(run.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
-      if (!tryCopies(run)) {
-        throw Refusal.UNREADABLE.because("no node that answers has a good copy of chunk %d at offset %d", run.chunk(), run.offset());
+    if (!tryCopies(group)) {
+      copies = node.namespace().chunk(group.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
+      if (!tryCopies(group)) {
+        throw Refusal.UNREADABLE.because("no node that answers has a good copy of chunk %d at offset %d", group.chunk(), group.offset());
       }
     }
   }
 
-  private boolean tryCopies(Piece run) {
-    return copiesOf(run.chunk()).filter(known -> known.read(run, 0, buffer)).isPresent();
+  private boolean tryCopies(Piece group) {
+    return copiesOf(group.chunk()).filter(known -> known.read(group, 0, buffer)).isPresent();
   }
 
   private Optional<Copies> copiesOf(long id) {

@@ -25,7 +25,7 @@ final class OpenChunk {
   private static final int MAX_SYNC_BYTES = 4 << 20;
 
   /** {@code failure} completes with nothing once all members have synced the block group. Until then, the buffer must not change. */
-  record Write(OpenChunk chunk, Piece run, byte[] buffer, CompletableFuture<Optional<String>> failure) {}
+  record Write(OpenChunk chunk, Piece group, byte[] buffer, CompletableFuture<Optional<String>> failure) {}
 
   final long id;
   final long seed;
@@ -56,7 +56,7 @@ final class OpenChunk {
     Write write = new Write(this, new Piece(id, endOffset, dataLength), buffer, new CompletableFuture<>());
     unconfirmed.add(write);
     uses++;
-    endOffset += write.run.storedBytes();
+    endOffset += write.group.storedBytes();
     isLeft = endOffset >= node.settings().chunkBytes();
     news.complete(null);
     return Optional.of(write);
@@ -86,8 +86,8 @@ final class OpenChunk {
     try (Chain chain = node.chains().begin(id, members)) {
       for (List<Write> batch = awaitBatch(); !batch.isEmpty(); batch = awaitBatch()) {
         for (Write write : batch) {
-          Blocks.addHeaders(write.run, write.buffer);
-          chain.write(write.run, write.buffer);
+          Blocks.addHeaders(write.group, write.buffer);
+          chain.write(write.group, write.buffer);
         }
         chain.sync().await();
         complete(batch.size(), Optional.empty());
@@ -109,7 +109,7 @@ final class OpenChunk {
     synchronized (this) {
       List<Write> batch = new ArrayList<>();
       for (Write write : unconfirmed) {
-        if (write.run.offset() - unconfirmed.getFirst().run.offset() >= MAX_SYNC_BYTES) {
+        if (write.group.offset() - unconfirmed.getFirst().group.offset() >= MAX_SYNC_BYTES) {
           break;
         }
         batch.add(write);

@@ -1,8 +1,8 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -71,6 +71,6 @@ final class Pins {
   }
 
   private void pin(List<Long> chunks, List<Piece> pieces) {
-    node.namespace().execute(new TableCommand.Hold(chunks, pieces), TableReply.Held.class).sealed().forEach(pool::onSealed);
+    node.namespace().execute(new NamespaceCommand.Hold(chunks, pieces), NamespaceReply.Held.class).sealed().forEach(pool::onSealed);
   }
 }

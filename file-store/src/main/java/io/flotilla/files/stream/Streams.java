@@ -1,7 +1,7 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -32,7 +32,7 @@ public final class Streams {
     return new Draft(this, maxBytes);
   }
 
-  public ObjectStream read(TableReply.Found found, long from, long length) {
+  public ObjectStream read(NamespaceReply.Found found, long from, long length) {
     return new ObjectStream(this, found.object().pieces(), found.chunks(), from, length).pinned();
   }
 

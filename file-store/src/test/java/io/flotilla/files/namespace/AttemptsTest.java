@@ -13,9 +13,9 @@ class AttemptsTest {
 
   private final NamespaceDriver namespace = new NamespaceDriver();
 
-  private static TableCommand deletion(int call, int number) {
-    return new TableCommand.Attempted(new Attempt(new UUID(0, call), number), Optional.of(new TableCommand.Retention(HOUR, 2)),
-        new TableCommand.DeleteBucket("b"));
+  private static NamespaceCommand deletion(int call, int number) {
+    return new NamespaceCommand.Attempted(new Attempt(new UUID(0, call), number), Optional.of(new NamespaceCommand.Retention(HOUR, 2)),
+        new NamespaceCommand.DeleteBucket("b"));
   }
 
   @Test
@@ -45,11 +45,11 @@ class AttemptsTest {
       namespace.execute(deletion(call, 2));
       namespace.pass(Duration.ofSeconds(1));
     }
-    namespace.execute(new TableCommand.CreateBucket("b", 10));
+    namespace.execute(new NamespaceCommand.CreateBucket("b", 10));
 
     namespace.expectRefusal(Refusal.NO_SUCH_BUCKET, deletion(2, 1));
     namespace.execute(deletion(1, 1));
-    assertThat(refusalIn(namespace.ask(new TableQuery.GetBucket("b")))).contains(Refusal.NO_SUCH_BUCKET);
+    assertThat(refusalIn(namespace.ask(new NamespaceQuery.GetBucket("b")))).contains(Refusal.NO_SUCH_BUCKET);
   }
 
   @Test
@@ -59,7 +59,7 @@ class AttemptsTest {
 
     byte[] reply = machine.commandCheck().refusalOf(Proposal.CODEC.encode(new Proposal(0, 0, deletion(1, 1)))).orElseThrow();
 
-    assertThat(((TableReply.Refused) TableReply.CODEC.decodeTrusted(reply)).message())
+    assertThat(((NamespaceReply.Refused) NamespaceReply.CODEC.decodeTrusted(reply)).message())
         .startsWith("the table cannot read the request: ");
   }
 
@@ -70,7 +70,7 @@ class AttemptsTest {
 
     byte[] reply = machine.commandCheck().refusalOf(new byte[] {1}).orElseThrow();
 
-    TableReply.Refused refused = (TableReply.Refused) TableReply.CODEC.decodeTrusted(reply);
+    NamespaceReply.Refused refused = (NamespaceReply.Refused) NamespaceReply.CODEC.decodeTrusted(reply);
     assertThat(refused.refusal()).isEqualTo(Refusal.NEEDS_UPGRADE);
     assertThat(refused.message()).startsWith("the table cannot read the request: ");
   }

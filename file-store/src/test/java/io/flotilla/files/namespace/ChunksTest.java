@@ -19,10 +19,10 @@ class ChunksTest {
 
   @Test
   void aSealedChunkGetsNoNewPieces() {
-    namespace.execute(new TableCommand.Hold(List.of(), List.of(first)));
-    namespace.execute(new TableCommand.Seal(chunk));
+    namespace.execute(new NamespaceCommand.Hold(List.of(), List.of(first)));
+    namespace.execute(new NamespaceCommand.Seal(chunk));
 
-    assertThat(namespace.execute(new TableCommand.Hold(List.of(chunk), List.of(second)))).isEqualTo(new TableReply.Held(List.of(chunk)));
+    assertThat(namespace.execute(new NamespaceCommand.Hold(List.of(chunk), List.of(second)))).isEqualTo(new NamespaceReply.Held(List.of(chunk)));
     namespace.expectRefusal(Refusal.CHUNK_SEALED, putOf("a", Condition.NONE, first, second));
     namespace.expectRefusal(Refusal.CHUNK_SEALED, putOf("a", Condition.NONE, new Piece(chunk, 32, 11)));
     assertThat(namespace.put("a", first).sizeBytes()).isEqualTo(10);
@@ -31,14 +31,14 @@ class ChunksTest {
   @Test
   void aPieceLivesUntilThePinAfterItsLastName() {
     ObjectInfo source = namespace.put("a", first);
-    namespace.execute(new TableCommand.Copy(name("a"), source.version(), source.etag(), name("copy"), source.headers(), Condition.NONE));
+    namespace.execute(new NamespaceCommand.Copy(name("a"), source.version(), source.etag(), name("copy"), source.headers(), Condition.NONE));
     namespace.delete("a");
     namespace.pass(AFTER_HOLD);
     assertThat(namespace.chunk(chunk)).hasValueSatisfying(sealed -> assertThat(sealed.isOpen()).isFalse());
 
     namespace.delete("copy");
     namespace.pass(Duration.ofSeconds(50));
-    namespace.execute(new TableCommand.Hold(List.of(), List.of(first)));
+    namespace.execute(new NamespaceCommand.Hold(List.of(), List.of(first)));
     namespace.pass(Duration.ofSeconds(50));
     assertThat(namespace.chunk(chunk)).isPresent();
 
@@ -50,8 +50,8 @@ class ChunksTest {
   @Test
   void aJoinCountsOnlyInItsEpoch() {
     namespace.put("a", first);
-    namespace.execute(new TableCommand.Seal(chunk));
-    namespace.execute(new TableCommand.Seal(chunk));
+    namespace.execute(new NamespaceCommand.Seal(chunk));
+    namespace.execute(new NamespaceCommand.Seal(chunk));
 
     assertThat(join(1, "n4", 3)).isEqualTo(NamespaceDriver.CHAIN);
     assertThat(join(2, "n4", 4)).containsExactly("n1", "n2", "n3", "n4");
@@ -61,22 +61,22 @@ class ChunksTest {
 
   @Test
   void aLostMemberMakesAChainShort() {
-    assertThat(((TableReply.Summary) namespace.ask(new TableQuery.Summarize(List.of("n4")))).shortChains(3)).isZero();
-    assertThat(((TableReply.Summary) namespace.ask(new TableQuery.Summarize(List.of("n3")))).shortChains(3)).isOne();
+    assertThat(((NamespaceReply.Summary) namespace.ask(new NamespaceQuery.Summarize(List.of("n4")))).shortChains(3)).isZero();
+    assertThat(((NamespaceReply.Summary) namespace.ask(new NamespaceQuery.Summarize(List.of("n3")))).shortChains(3)).isOne();
   }
 
   private List<String> join(long epoch, String node, int chainSize) {
-    namespace.execute(new TableCommand.Join(chunk, epoch, node, Optional.of("n1"), chainSize));
+    namespace.execute(new NamespaceCommand.Join(chunk, epoch, node, Optional.of("n1"), chainSize));
     return namespace.chunk(chunk).orElseThrow().chain();
   }
 
   @Test
   void aPageOfChunksCoversOnlyTheIdsThatItHas() {
     IntStream.range(0, 2_500).forEach(_ -> namespace.open());
-    namespace.execute(new TableCommand.Seal(2_501));
+    namespace.execute(new NamespaceCommand.Seal(2_501));
 
-    TableReply.ChunkPage start = (TableReply.ChunkPage) namespace.ask(new TableQuery.ListChunks(0));
-    TableReply.ChunkPage rest = (TableReply.ChunkPage) namespace.ask(new TableQuery.ListChunks(start.upToId()));
+    NamespaceReply.ChunkPage start = (NamespaceReply.ChunkPage) namespace.ask(new NamespaceQuery.ListChunks(0));
+    NamespaceReply.ChunkPage rest = (NamespaceReply.ChunkPage) namespace.ask(new NamespaceQuery.ListChunks(start.upToId()));
 
     assertThat(start.upToId()).isEqualTo(start.chunks().getLast().id());
     assertThat(start.chunks().size() + rest.chunks().size()).isEqualTo(2_500);

@@ -19,22 +19,22 @@ import org.junit.jupiter.api.Test;
 class FoldersTest {
   private final NamespaceDriver namespace = new NamespaceDriver();
 
-  private static TableCommand rename(String source, String target) {
-    return new TableCommand.Rename(name(source), Condition.NONE, name(target), Condition.NONE, Optional.empty());
+  private static NamespaceCommand rename(String source, String target) {
+    return new NamespaceCommand.Rename(name(source), Condition.NONE, name(target), Condition.NONE, Optional.empty());
   }
 
-  private static TableCommand snapshot(String source, String target, long maxTableBytes) {
-    return new TableCommand.BeginSnapshot(new FolderName("b", source), name(target),
-        new TableCommand.SnapshotLimits(2, maxTableBytes, Duration.ofMinutes(1)), Optional.empty());
+  private static NamespaceCommand snapshot(String source, String target, long maxTableBytes) {
+    return new NamespaceCommand.BeginSnapshot(new FolderName("b", source), name(target),
+        new NamespaceCommand.SnapshotLimits(2, maxTableBytes, Duration.ofMinutes(1)), Optional.empty());
   }
 
   private List<String> keys() {
     return namespace.listAll(new Listing("b", "", "", "", 1_000));
   }
 
-  private TableReply finish(TableReply begun) {
+  private NamespaceReply finish(NamespaceReply begun) {
     namespace.pass(Duration.ZERO);
-    return begun instanceof TableReply.SnapshotState state ? namespace.ask(new TableQuery.GetSnapshot(state.id())) : begun;
+    return begun instanceof NamespaceReply.SnapshotState state ? namespace.ask(new NamespaceQuery.GetSnapshot(state.id())) : begun;
   }
 
   @Test
@@ -62,7 +62,7 @@ class FoldersTest {
     List<String> chosen = model.stream().filter(key -> key.startsWith(source)).toList();
     boolean isFree = model.stream().noneMatch(key -> key.startsWith(target));
     boolean works = !chosen.isEmpty() && isFree && !(moves && target.startsWith(source));
-    TableReply reply = finish(namespace.execute(moves ? rename(source, target) : snapshot(source, target, Long.MAX_VALUE)));
+    NamespaceReply reply = finish(namespace.execute(moves ? rename(source, target) : snapshot(source, target, Long.MAX_VALUE)));
     assertThat(NamespaceDriver.refusalIn(reply).isEmpty()).as("%s to %s: %s", source, target, reply).isEqualTo(works);
     if (works) {
       model.removeIf(key -> moves && key.startsWith(source));
@@ -108,6 +108,6 @@ class FoldersTest {
 
     namespace.pass(NamespaceDriver.AFTER_HOLD);
     assertThat(namespace.sizeBytes()).isEqualTo(bytes);
-    assertThat(namespace.execute(putOf("b/1", Condition.NONE))).isInstanceOf(TableReply.Written.class);
+    assertThat(namespace.execute(putOf("b/1", Condition.NONE))).isInstanceOf(NamespaceReply.Written.class);
   }
 }

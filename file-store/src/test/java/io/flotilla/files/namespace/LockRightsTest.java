@@ -22,7 +22,7 @@ class LockRightsTest {
 
   @BeforeEach
   void enableVersioning() {
-    namespace.execute(new TableCommand.Configure("b", new BucketSetting.Versioning(true)));
+    namespace.execute(new NamespaceCommand.Configure("b", new BucketSetting.Versioning(true)));
   }
 
   /** A default has a mode, days and years. */
@@ -47,10 +47,10 @@ class LockRightsTest {
   @Test
   void aWriterDeletesOnlyABucketWithoutADefault() {
     namespace.execute(setDefault("GOVERNANCE 1 0"));
-    namespace.expectRefusal(Refusal.LOCKED, ofWriter(new TableCommand.DeleteBucket("b")));
+    namespace.expectRefusal(Refusal.LOCKED, ofWriter(new NamespaceCommand.DeleteBucket("b")));
 
     namespace.execute(setDefault(null));
-    assertThat(refusalIn(namespace.execute(ofWriter(new TableCommand.DeleteBucket("b"))))).isEmpty();
+    assertThat(refusalIn(namespace.execute(ofWriter(new NamespaceCommand.DeleteBucket("b"))))).isEmpty();
   }
 
   @Test
@@ -63,17 +63,17 @@ class LockRightsTest {
     namespace.expectRefusal(Refusal.LOCKED, ofWriter(retain(1_001)));
   }
 
-  private static TableCommand ofWriter(TableCommand command) {
-    return new TableCommand.WithoutAdmin(LIMIT, command);
+  private static NamespaceCommand ofWriter(NamespaceCommand command) {
+    return new NamespaceCommand.WithoutAdmin(LIMIT, command);
   }
 
-  private static TableCommand setDefault(String rule) {
-    return new TableCommand.Configure("b", new BucketSetting.ObjectLock(Optional.ofNullable(rule).map(text -> text.split(" ", -1))
+  private static NamespaceCommand setDefault(String rule) {
+    return new NamespaceCommand.Configure("b", new BucketSetting.ObjectLock(Optional.ofNullable(rule).map(text -> text.split(" ", -1))
         .map(words -> new DefaultRetention(LockMode.valueOf(words[0]), Integer.parseInt(words[1]), Integer.parseInt(words[2])))));
   }
 
-  private static TableCommand retain(int days) {
+  private static NamespaceCommand retain(int days) {
     RetentionPeriod period = new RetentionPeriod(LockMode.COMPLIANCE, Duration.ofDays(days).toMillis());
-    return new TableCommand.Amend(name("a"), Optional.empty(), new Amendment.SetRetention(Optional.of(period), false));
+    return new NamespaceCommand.Amend(name("a"), Optional.empty(), new Amendment.SetRetention(Optional.of(period), false));
   }
 }

@@ -63,11 +63,11 @@ class NamesTest {
   @Test
   void onlyAnEmptyBucketCanBeDeleted() {
     namespace.put("a/");
-    namespace.expectRefusal(Refusal.BUCKET_NOT_EMPTY, new TableCommand.DeleteBucket("b"));
-    namespace.expectRefusal(Refusal.BUCKET_EXISTS, new TableCommand.CreateBucket("b", 10));
-    namespace.expectRefusal(Refusal.TOO_MANY_BUCKETS, new TableCommand.CreateBucket("c", 1));
+    namespace.expectRefusal(Refusal.BUCKET_NOT_EMPTY, new NamespaceCommand.DeleteBucket("b"));
+    namespace.expectRefusal(Refusal.BUCKET_EXISTS, new NamespaceCommand.CreateBucket("b", 10));
+    namespace.expectRefusal(Refusal.TOO_MANY_BUCKETS, new NamespaceCommand.CreateBucket("c", 1));
     namespace.delete("a/");
-    namespace.execute(new TableCommand.DeleteBucket("b"));
+    namespace.execute(new NamespaceCommand.DeleteBucket("b"));
 
     namespace.expectRefusal(Refusal.NO_SUCH_BUCKET, NamespaceDriver.putOf("a", Condition.NONE));
   }
@@ -89,6 +89,6 @@ class NamesTest {
     namespace.expectRefusal(Refusal.CONDITION_FAILED, NamespaceDriver.putOf("a", new Condition.IfAbsent()));
     namespace.expectRefusal(Refusal.CONDITION_FAILED, NamespaceDriver.putOf("a", new Condition.IfMatch(List.of("other"))));
     namespace.expectRefusal(Refusal.NO_SUCH_KEY, NamespaceDriver.putOf("x/y", new Condition.IfPresent()));
-    assertThat(namespace.execute(NamespaceDriver.putOf("a", new Condition.IfMatch(List.of("other", "tag"))))).isInstanceOf(TableReply.Written.class);
+    assertThat(namespace.execute(NamespaceDriver.putOf("a", new Condition.IfMatch(List.of("other", "tag"))))).isInstanceOf(NamespaceReply.Written.class);
   }
 }

@@ -25,7 +25,7 @@ final class NamespaceDriver {
   private long timeMillis;
 
   NamespaceDriver() {
-    execute(new TableCommand.CreateBucket("b", 10));
+    execute(new NamespaceCommand.CreateBucket("b", 10));
   }
 
   private static NamespaceMachine newMachine() {
@@ -42,53 +42,53 @@ final class NamespaceDriver {
     return new Content(List.of(pieces), etag, Optional.empty());
   }
 
-  static Optional<Refusal> refusalIn(TableReply reply) {
-    return reply instanceof TableReply.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
+  static Optional<Refusal> refusalIn(NamespaceReply reply) {
+    return reply instanceof NamespaceReply.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
   }
 
-  TableReply execute(TableCommand command) {
-    return TableReply.CODEC.decodeTrusted(machine.apply(++index, timeMillis, Proposal.CODEC.encode(new Proposal(60_000, 7, command))));
+  NamespaceReply execute(NamespaceCommand command) {
+    return NamespaceReply.CODEC.decodeTrusted(machine.apply(++index, timeMillis, Proposal.CODEC.encode(new Proposal(60_000, 7, command))));
   }
 
   /** Also checks that the refused command has changed nothing. */
-  void expectRefusal(Refusal refusal, TableCommand command) {
+  void expectRefusal(Refusal refusal, NamespaceCommand command) {
     byte[] before = snapshot();
     assertThat(refusalIn(execute(command))).contains(refusal);
     assertThat(snapshot()).isEqualTo(before);
   }
 
-  TableReply ask(TableQuery query) {
-    byte[] reply = machine.query(TableQuery.CODEC.encode(query)).orElseThrow();
+  NamespaceReply ask(NamespaceQuery query) {
+    byte[] reply = machine.query(NamespaceQuery.CODEC.encode(query)).orElseThrow();
     assertThat(reply.length).as("the size of a reply").isLessThan(1 << 20);
-    return TableReply.CODEC.decodeTrusted(reply);
+    return NamespaceReply.CODEC.decodeTrusted(reply);
   }
 
   long open() {
-    return ((TableReply.ChunkState) execute(new TableCommand.Open(1, CHAIN))).chunk().orElseThrow().id();
+    return ((NamespaceReply.ChunkState) execute(new NamespaceCommand.Open(1, CHAIN))).chunk().orElseThrow().id();
   }
 
   Optional<Chunk> chunk(long id) {
-    return ((TableReply.ChunkState) ask(new TableQuery.GetChunk(id))).chunk();
+    return ((NamespaceReply.ChunkState) ask(new NamespaceQuery.GetChunk(id))).chunk();
   }
 
-  static TableCommand putOf(String key, Condition condition, Piece... pieces) {
-    return new TableCommand.Put(name(key), content("tag", pieces), new TreeMap<>(), condition);
+  static NamespaceCommand putOf(String key, Condition condition, Piece... pieces) {
+    return new NamespaceCommand.Put(name(key), content("tag", pieces), new TreeMap<>(), condition);
   }
 
   ObjectInfo put(String key, Piece... pieces) {
-    return ((TableReply.Written) execute(putOf(key, Condition.NONE, pieces))).info();
+    return ((NamespaceReply.Written) execute(putOf(key, Condition.NONE, pieces))).info();
   }
 
   void delete(String key) {
-    execute(new TableCommand.Delete(List.of(new TableCommand.Deletion(name(key), Condition.NONE))));
+    execute(new NamespaceCommand.Delete(List.of(new NamespaceCommand.Deletion(name(key), Condition.NONE))));
   }
 
   /** Keys and common prefixes of all pages. */
   List<String> listAll(Listing first) {
     List<String> all = new ArrayList<>();
     for (Optional<Listing> listing = Optional.of(first); listing.isPresent(); ) {
-      TableReply.ObjectPage page = (TableReply.ObjectPage) ask(new TableQuery.ListObjects(listing.get()));
-      List<String> keys = page.objects().stream().map(TableReply.ListedObject::key).toList();
+      NamespaceReply.ObjectPage page = (NamespaceReply.ObjectPage) ask(new NamespaceQuery.ListObjects(listing.get()));
+      List<String> keys = page.objects().stream().map(NamespaceReply.ListedObject::key).toList();
       assertThat(keys).isSortedAccordingTo(NamespaceDriver::compareBytes);
       assertThat(keys.size() + page.commonPrefixes().size()).isLessThanOrEqualTo(first.maxItems());
       Stream.concat(keys.stream(), page.commonPrefixes().stream()).sorted(NamespaceDriver::compareBytes).forEach(all::add);
@@ -123,11 +123,11 @@ final class NamespaceDriver {
 
   void restart() {
     byte[] saved = snapshot();
-    List<Object> before = List.of(sizeBytes(), ask(new TableQuery.Summarize()));
+    List<Object> before = List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()));
     machine = newMachine();
     assertThatCode(() -> machine.restore(new ByteArrayInputStream(saved))).doesNotThrowAnyException();
     assertThat(snapshot()).isEqualTo(saved);
-    assertThat(List.of(sizeBytes(), ask(new TableQuery.Summarize()))).isEqualTo(before);
+    assertThat(List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()))).isEqualTo(before);
   }
 
   byte[] snapshot() {

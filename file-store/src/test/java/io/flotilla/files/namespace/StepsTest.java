@@ -26,8 +26,8 @@ class StepsTest {
   void theUploadsOfADeletedBucketEndInSteps() {
     IntStream.range(0, 4_500).forEach(i -> beginUpload("key" + i));
 
-    namespace.execute(new TableCommand.DeleteBucket("b"));
-    namespace.execute(new TableCommand.CreateBucket("b", 10));
+    namespace.execute(new NamespaceCommand.DeleteBucket("b"));
+    namespace.execute(new NamespaceCommand.CreateBucket("b", 10));
     beginUpload("new");
     namespace.restart();
 
@@ -44,11 +44,11 @@ class StepsTest {
     long chunk = namespace.open();
     IntStream.range(0, 5).forEach(i -> namespace.put("logs/" + i, new Piece(chunk, 100 * i, 10)));
     namespace.put("logs", new Piece(chunk, 900, 10));
-    namespace.execute(new TableCommand.PutPart(name("logs/part"), beginUpload("logs/part"), 1,
+    namespace.execute(new NamespaceCommand.PutPart(name("logs/part"), beginUpload("logs/part"), 1,
         content("e", new Piece(chunk, 800, 10))));
     beginUpload("other");
     reportDate(DAY.multipliedBy(2).toMillis() - 1);
-    namespace.execute(new TableCommand.Configure("b", new Lifecycle(List.of(new LifecycleRule("logs", true,
+    namespace.execute(new NamespaceCommand.Configure("b", new Lifecycle(List.of(new LifecycleRule("logs", true,
         LifecycleRule.Selection.of("logs/"), true, Optional.of(new LifecycleRule.AfterDays(1)), Optional.empty(),
         Optional.of(1))), DAY, 2)));
 
@@ -69,17 +69,17 @@ class StepsTest {
   @Test
   void aSnapshotIntoABucketWithLocksWaitsForTheDate() {
     IntStream.range(0, 3).forEach(i -> namespace.put("a/" + i));
-    namespace.execute(new TableCommand.CreateLockBucket(new TableCommand.CreateBucket("safe", 10)));
-    namespace.execute(new TableCommand.Configure("safe",
+    namespace.execute(new NamespaceCommand.CreateLockBucket(new NamespaceCommand.CreateBucket("safe", 10)));
+    namespace.execute(new NamespaceCommand.Configure("safe",
         new BucketSetting.ObjectLock(Optional.of(new DefaultRetention(RetentionPeriod.LockMode.COMPLIANCE, 1, 0)))));
-    namespace.execute(new TableCommand.BeginSnapshot(new FolderName("b", "a/"), new ObjectName("safe", "a/"),
-        new TableCommand.SnapshotLimits(1, Long.MAX_VALUE, DAY), Optional.empty()));
+    namespace.execute(new NamespaceCommand.BeginSnapshot(new FolderName("b", "a/"), new ObjectName("safe", "a/"),
+        new NamespaceCommand.SnapshotLimits(1, Long.MAX_VALUE, DAY), Optional.empty()));
 
     IntStream.range(0, 5).forEach(_ -> namespace.applyAlarm());
     reportDate(1_000_000);
     namespace.pass(Duration.ZERO);
 
-    var last = (TableReply.FoundVersion) namespace.ask(new TableQuery.GetVersion(new ObjectName("safe", "a/2"),
+    var last = (NamespaceReply.FoundVersion) namespace.ask(new NamespaceQuery.GetVersion(new ObjectName("safe", "a/2"),
         Optional.empty()));
     assertThat(last.traits().retention()).map(RetentionPeriod::untilMillis).contains(1_000_000 + DAY.toMillis());
   }
@@ -92,9 +92,9 @@ class StepsTest {
     assertThat(changesAfter(seen).changes()).contains(List.of());
 
     namespace.put("a", new Piece(first, 0, 10));
-    namespace.execute(new TableCommand.Seal(second));
+    namespace.execute(new NamespaceCommand.Seal(second));
     assertThat(changesAfter(seen).changes().orElseThrow()).containsExactlyInAnyOrder(
-        new TableReply.ChangedChunk(first, namespace.chunk(first)), new TableReply.ChangedChunk(second, Optional.empty()));
+        new NamespaceReply.ChangedChunk(first, namespace.chunk(first)), new NamespaceReply.ChangedChunk(second, Optional.empty()));
 
     namespace.restart();
     namespace.open();
@@ -105,26 +105,26 @@ class StepsTest {
     assertThat(changesAfter(later + 1).changes().orElseThrow()).hasSize(1_000);
   }
 
-  private TableReply.ChangedChunks changesAfter(long index) {
-    return (TableReply.ChangedChunks) namespace.ask(new TableQuery.ListChangedChunks(index));
+  private NamespaceReply.ChangedChunks changesAfter(long index) {
+    return (NamespaceReply.ChangedChunks) namespace.ask(new NamespaceQuery.ListChangedChunks(index));
   }
 
   private void reportDate(long dateMillis) {
-    namespace.execute(new TableCommand.ReportClock("n1", dateMillis, List.of()));
+    namespace.execute(new NamespaceCommand.ReportClock("n1", dateMillis, List.of()));
   }
 
   private long beginUpload(String key) {
-    return ((TableReply.UploadInfo) namespace.execute(new TableCommand.CreateUpload(name(key), new TreeMap<>(), DAY))).id();
+    return ((NamespaceReply.UploadInfo) namespace.execute(new NamespaceCommand.CreateUpload(name(key), new TreeMap<>(), DAY))).id();
   }
 
   private long uploadCount() {
-    return ((TableReply.Summary) namespace.ask(new TableQuery.Summarize())).uploads();
+    return ((NamespaceReply.Summary) namespace.ask(new NamespaceQuery.Summarize())).uploads();
   }
 
   private List<String> uploadKeys() {
-    var page = (TableReply.UploadPage) namespace.ask(new TableQuery.ListUploads(new Listing("b", "", "", "", 10),
+    var page = (NamespaceReply.UploadPage) namespace.ask(new NamespaceQuery.ListUploads(new Listing("b", "", "", "", 10),
         Optional.empty()));
-    return page.uploads().stream().map(TableReply.UploadInfo::key).toList();
+    return page.uploads().stream().map(NamespaceReply.UploadInfo::key).toList();
   }
 
   private List<String> keys() {
@@ -132,6 +132,6 @@ class StepsTest {
   }
 
   private List<Piece> livePieces(long chunk) {
-    return ((TableReply.PiecePage) namespace.ask(new TableQuery.ListPieces(chunk, 0))).pieces();
+    return ((NamespaceReply.PiecePage) namespace.ask(new NamespaceQuery.ListPieces(chunk, 0))).pieces();
   }
 }

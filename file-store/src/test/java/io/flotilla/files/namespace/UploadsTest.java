@@ -4,8 +4,8 @@ import static io.flotilla.files.namespace.NamespaceDriver.AFTER_HOLD;
 import static io.flotilla.files.namespace.NamespaceDriver.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.files.namespace.TableCommand.PartTag;
-import io.flotilla.files.namespace.TableCommand.UploadLimits;
+import io.flotilla.files.namespace.NamespaceCommand.PartTag;
+import io.flotilla.files.namespace.NamespaceCommand.UploadLimits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +26,7 @@ class UploadsTest {
   @BeforeEach
   void putParts() {
     for (int number = 1; number <= 3; number++) {
-      namespace.execute(new TableCommand.PutPart(name("a"), upload, number, NamespaceDriver.content("e" + number, piece(number))));
+      namespace.execute(new NamespaceCommand.PutPart(name("a"), upload, number, NamespaceDriver.content("e" + number, piece(number))));
     }
   }
 
@@ -35,12 +35,12 @@ class UploadsTest {
   }
 
   private long create(String key) {
-    return ((TableReply.UploadInfo) namespace.execute(new TableCommand.CreateUpload(name(key), new TreeMap<>(), Duration.ofDays(7)))).id();
+    return ((NamespaceReply.UploadInfo) namespace.execute(new NamespaceCommand.CreateUpload(name(key), new TreeMap<>(), Duration.ofDays(7)))).id();
   }
 
-  private TableCommand complete(UploadLimits limits, int... numbers) {
+  private NamespaceCommand complete(UploadLimits limits, int... numbers) {
     List<PartTag> parts = IntStream.of(numbers).mapToObj(number -> new PartTag(number, "e" + number)).toList();
-    return new TableCommand.CompleteUpload(name("a"), upload, parts, Arrays.toString(numbers), Condition.NONE, limits);
+    return new NamespaceCommand.CompleteUpload(name("a"), upload, parts, Arrays.toString(numbers), Condition.NONE, limits);
   }
 
   @Test
@@ -55,10 +55,10 @@ class UploadsTest {
 
   @Test
   void aCompletionFreesTheOtherPartsAndMayBeRepeatedForAnHour() {
-    TableReply written = namespace.execute(complete(LIMITS, 1, 3));
+    NamespaceReply written = namespace.execute(complete(LIMITS, 1, 3));
     namespace.pass(AFTER_HOLD);
 
-    assertThat(namespace.ask(new TableQuery.ListPieces(chunk, 0))).isEqualTo(new TableReply.PiecePage(List.of(piece(1), piece(3)), false));
+    assertThat(namespace.ask(new NamespaceQuery.ListPieces(chunk, 0))).isEqualTo(new NamespaceReply.PiecePage(List.of(piece(1), piece(3)), false));
     assertThat(namespace.execute(complete(LIMITS, 1, 3))).isEqualTo(written);
     namespace.expectRefusal(Refusal.NO_SUCH_UPLOAD, complete(LIMITS, 1));
     namespace.pass(HOUR);
@@ -77,7 +77,7 @@ class UploadsTest {
 
   @Test
   void uploadsEndWithTheirBucket() {
-    namespace.execute(new TableCommand.DeleteBucket("b"));
+    namespace.execute(new NamespaceCommand.DeleteBucket("b"));
     namespace.pass(AFTER_HOLD);
 
     assertThat(namespace.sizeBytes()).isZero();
@@ -89,9 +89,9 @@ class UploadsTest {
     create("a/x");
     Listing listing = new Listing("b", "", "/", "a", 10);
 
-    TableReply.UploadPage page = (TableReply.UploadPage) namespace.ask(new TableQuery.ListUploads(listing, Optional.of(upload)));
+    NamespaceReply.UploadPage page = (NamespaceReply.UploadPage) namespace.ask(new NamespaceQuery.ListUploads(listing, Optional.of(upload)));
 
-    assertThat(page.uploads()).map(TableReply.UploadInfo::id).isEqualTo(later);
+    assertThat(page.uploads()).map(NamespaceReply.UploadInfo::id).isEqualTo(later);
     assertThat(page.commonPrefixes()).containsExactly("a/");
   }
 }

@@ -2,10 +2,10 @@ package io.flotilla.http.files;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.StoredObject;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Call;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
@@ -59,7 +59,7 @@ public final class BucketRoutes {
     Listing listing = new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
         ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
     return calls.answer(call.reads(), store -> {
-      TableReply.ObjectPage page = store.list(listing);
+      NamespaceReply.ObjectPage page = store.list(listing);
       List<ListedJson> objects = page.objects().stream()
           .map(object -> new ListedJson(object.key(), object.sizeBytes(), object.modifiedMillis())).toList();
       return new FolderJson(page.commonPrefixes(), objects, page.next());

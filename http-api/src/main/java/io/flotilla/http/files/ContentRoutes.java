@@ -2,12 +2,12 @@ package io.flotilla.http.files;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -45,7 +45,7 @@ public final class ContentRoutes {
     Optional<String> etag = query.string("etag");
     long limit = query.number("limit", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE);
     return calls.read(store -> {
-      TableReply.Found found = store.find(name);
+      NamespaceReply.Found found = store.find(name);
       ObjectInfo info = found.object().info();
       if (etag.isPresent() && !etag.get().equals(info.etag())) {
         throw changed(name);
@@ -77,8 +77,8 @@ public final class ContentRoutes {
     String etag = query.string("etag")
         .orElseThrow(() -> Problem.badRequest("query parameter etag: must be given").refused());
     return calls.change(store -> {
-      TableCommand.Deletion deletion = new TableCommand.Deletion(name, new Condition.IfMatch(List.of(etag)));
-      TableReply.Removal removal = store.delete(List.of(deletion)).getFirst();
+      NamespaceCommand.Deletion deletion = new NamespaceCommand.Deletion(name, new Condition.IfMatch(List.of(etag)));
+      NamespaceReply.Removal removal = store.delete(List.of(deletion)).getFirst();
       if (removal.refusal().isPresent()) {
         Refusal refusal = removal.refusal().get();
         throw refusal == Refusal.NO_SUCH_KEY ? refusal.because("%s does not exist", name)

@@ -1,7 +1,7 @@
 package io.flotilla.http.files;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.http.Pieces;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class Download implements Pieces {
   private CompletableFuture<Optional<byte[]>> latest = CompletableFuture.completedFuture(Optional.empty());
 
   /** Blocks while it reads a small object, so that damage there gets an answer and not a broken connection. */
-  Download(ObjectStore store, TableReply.Found found, long length) {
+  Download(ObjectStore store, NamespaceReply.Found found, long length) {
     this.length = length;
     opener = () -> store.read(found, 0, length);
     whole = length <= PIECE_BYTES ? Optional.of(readAll()) : Optional.empty();

@@ -3,7 +3,7 @@ package io.flotilla.http.files;
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.namespace.ChunkPort;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.node.Roster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,14 +23,14 @@ record StatusJson(long buckets, long objects, long objectBytes, long uploads, lo
       long chunksToScrub, long sinceScrubMillis) {}
 
   static StatusJson of(FileAdmin.Status status) {
-    TableReply.Summary namespace = status.summary();
+    NamespaceReply.Summary namespace = status.summary();
     return new StatusJson(namespace.buckets(), namespace.objects(), namespace.objectBytes(), namespace.uploads(), namespace.all().chunks(),
         namespace.all().liveBytes(), status.roster().fullChainSize(), status.shortChains(),
         status.roster().sites().values().stream().map(site -> nodeOf(site, status)).toList());
   }
 
   private static NodeJson nodeOf(Roster.Site site, FileAdmin.Status status) {
-    TableReply.Share share = status.summary().byNode().getOrDefault(site.node(), TableReply.Share.NONE);
+    NamespaceReply.Share share = status.summary().byNode().getOrDefault(site.node(), NamespaceReply.Share.NONE);
     return new NodeJson(site.node(), site.state().label(), incarnationOf(site.port()), share.chunks(), share.liveBytes(),
         site.announcement().capacityBytes(), site.announcement().isFull(),
         Optional.ofNullable(status.nodes().get(site.node())).map(StatusJson::reportOf));

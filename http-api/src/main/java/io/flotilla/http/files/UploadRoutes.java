@@ -2,8 +2,8 @@ package io.flotilla.http.files;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.http.Bodies;
@@ -92,8 +92,8 @@ public final class UploadRoutes {
       if (etags.isEmpty() || etags.size() > MAX_PARTS) {
         throw body.refused("parts", "must have 1 to %d ETags".formatted(MAX_PARTS));
       }
-      List<TableCommand.PartTag> parts =
-          IntStream.range(0, etags.size()).mapToObj(i -> new TableCommand.PartTag(i + 1, etags.get(i))).toList();
+      List<NamespaceCommand.PartTag> parts =
+          IntStream.range(0, etags.size()).mapToObj(i -> new NamespaceCommand.PartTag(i + 1, etags.get(i))).toList();
       return calls.change(store ->
           Map.of("etag", store.completeUpload(name, id, parts, Optional.empty(), condition).info().etag()));
     });

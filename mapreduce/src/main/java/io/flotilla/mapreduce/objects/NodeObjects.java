@@ -3,11 +3,11 @@ package io.flotilla.mapreduce.objects;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.mapreduce.job.ObjectPlace;
@@ -39,7 +39,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
   @Override
   public InputStream read(ObjectVersion object, long firstByte) throws ObjectException {
     ObjectPlace place = object.place();
-    TableReply.Found found = lookUp(place).filter(now -> isSameOrLonger(now.object().info(), object))
+    NamespaceReply.Found found = lookUp(place).filter(now -> isSameOrLonger(now.object().info(), object))
         .orElseThrow(() -> ObjectException.changed(place));
     ObjectStream stream = call(place, files -> files.read(found, firstByte, object.sizeBytes() - firstByte));
     return new BulkInput() {
@@ -89,7 +89,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
     Optional<String> after = Optional.of("");
     while (after.isPresent() && wanted.size() < limit) {
       Listing listing = new Listing(prefix.bucket(), prefix.key(), "", after.get(), limit - wanted.size());
-      TableReply.ObjectPage page = call(prefix, files -> files.list(listing));
+      NamespaceReply.ObjectPage page = call(prefix, files -> files.list(listing));
       page.objects().stream().map(object -> new ObjectPlace(prefix.bucket(), object.key())).filter(isWanted).forEach(wanted::add);
       after = page.next();
     }
@@ -98,14 +98,14 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
 
   @Override
   public Layout layoutOf(ObjectPlace place) throws ObjectException {
-    TableReply.Found found = lookUp(place).orElseThrow(() -> ObjectException.changed(place));
+    NamespaceReply.Found found = lookUp(place).orElseThrow(() -> ObjectException.changed(place));
     Map<Long, List<String>> chains = call(place, files -> files.chainsOf(found));
     List<Extent> extents = found.object().pieces().stream()
         .map(piece -> new Extent(piece.length(), Set.copyOf(chains.getOrDefault(piece.chunk(), List.of())))).toList();
     return new Layout(versionOf(place, found), call(place, files -> headOf(files, found)), extents);
   }
 
-  private static byte[] headOf(ObjectStore files, TableReply.Found found) {
+  private static byte[] headOf(ObjectStore files, NamespaceReply.Found found) {
     byte[] head = new byte[(int) Math.min(FileKind.HEAD_BYTES, found.object().info().sizeBytes())];
     try (ObjectStream stream = files.read(found, 0, head.length)) {
       for (int filled = 0; filled < head.length; ) {
@@ -126,7 +126,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
 
   @Override
   public void delete(ObjectVersion object) throws ObjectException {
-    TableCommand.Deletion deletion = new TableCommand.Deletion(nameOf(object.place()), guarded(object, Condition.NONE));
+    NamespaceCommand.Deletion deletion = new NamespaceCommand.Deletion(nameOf(object.place()), guarded(object, Condition.NONE));
     call(object.place(), files -> files.delete(List.of(deletion)));
   }
 
@@ -138,7 +138,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
         () -> store.orElseThrow().put(nameOf(place), draft, Optional.empty(), headers, condition).info());
   }
 
-  private Optional<TableReply.Found> lookUp(ObjectPlace place) throws ObjectException {
+  private Optional<NamespaceReply.Found> lookUp(ObjectPlace place) throws ObjectException {
     return call(place, files -> StoreCalls.unless(Set.of(Refusal.NO_SUCH_KEY), () -> files.find(nameOf(place))));
   }
 
@@ -152,7 +152,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
     return new Condition.Guarded(nameOf(guard.place()), guard.version(), inner);
   }
 
-  private static ObjectVersion versionOf(ObjectPlace place, TableReply.Found found) {
+  private static ObjectVersion versionOf(ObjectPlace place, NamespaceReply.Found found) {
     return new ObjectVersion(place, found.object().info().version(), found.object().info().sizeBytes());
   }
 

@@ -3,9 +3,9 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.PartSummary;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
@@ -31,7 +31,7 @@ record AttributesCall(ObjectStore store) {
     }
     int marker = numberIn(request, MARKER, 0, UploadCalls.MAX_PARTS);
     int most = numberIn(request, MAX_PARTS, Listing.MAX_ITEMS, Listing.MAX_ITEMS);
-    TableReply.FoundVersion found = WantedVersion.find(request, store, marker, most, reply);
+    NamespaceReply.FoundVersion found = WantedVersion.find(request, store, marker, most, reply);
     ObjectInfo info = found.info();
     if (ReadCalls.answerIfUnwanted(request, reply, info)) {
       return;
@@ -60,8 +60,8 @@ record AttributesCall(ObjectStore store) {
         .add("ChecksumType", PartChecksums.typeOf(checksum)).end();
   }
 
-  private static void addParts(XmlWriter xml, TableReply.FoundVersion found, int marker, int most) {
-    TableReply.PartRange parts = found.parts();
+  private static void addParts(XmlWriter xml, NamespaceReply.FoundVersion found, int marker, int most) {
+    NamespaceReply.PartRange parts = found.parts();
     if (parts.count() == 0) {
       return;
     }

@@ -1,7 +1,7 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
@@ -18,7 +18,7 @@ record BucketCalls(ObjectStore store) {
     boolean isInRegion = request.target().parameter("bucket-region").map(Elements.REGION::equals).orElse(true);
     String prefix = request.parameter("prefix");
     String after = request.parameter("continuation-token");
-    List<TableReply.Bucket> visible = store.buckets().stream()
+    List<NamespaceReply.Bucket> visible = store.buckets().stream()
         .filter(bucket -> isInRegion && bucket.name().startsWith(prefix) && bucket.name().compareTo(after) > 0)
         .filter(bucket -> request.access().permissions().maySee(bucket.name())).toList();
     XmlWriter xml = Elements.addOwner(XmlWriter.of("ListAllMyBucketsResult")).begin("Buckets");

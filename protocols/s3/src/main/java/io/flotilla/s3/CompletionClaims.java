@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.namespace.TableReply.PartInfo;
+import io.flotilla.files.namespace.NamespaceReply.PartInfo;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.checksum.JoinedCrc;

@@ -1,12 +1,12 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Error;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The version that a copy reads. With {@code mayBeOld}, the request has named it by its id. */
-record CopySource(ObjectName name, TableReply.FoundVersion version, boolean mayBeOld) {
+record CopySource(ObjectName name, NamespaceReply.FoundVersion version, boolean mayBeOld) {
   static final String HEADER = "x-amz-copy-source";
 
   /** Checks the permission and the conditions for the source. */
@@ -30,17 +30,17 @@ record CopySource(ObjectName name, TableReply.FoundVersion version, boolean mayB
     }
     ObjectName name = S3Names.object(source.bucket(), source.key());
     Optional<VersionId> id = source.parameter("versionId").map(S3Names::version);
-    TableReply.FoundVersion version = versionOf(new TableQuery.GetVersion(name, id), request.access(), store);
+    NamespaceReply.FoundVersion version = versionOf(new NamespaceQuery.GetVersion(name, id), request.access(), store);
     version.id().ifPresent(known -> reply.add(HEADER + "-version-id", known));
     CopySource found = new CopySource(name, version, id.isPresent() && version.id().isPresent());
     found.check(ReadConditions.from(condition -> request.headers().get(HEADER + "-" + condition)));
     return found;
   }
 
-  private static TableReply.FoundVersion versionOf(TableQuery.GetVersion query, RequestAccess access, ObjectStore store) {
+  private static NamespaceReply.FoundVersion versionOf(NamespaceQuery.GetVersion query, RequestAccess access, ObjectStore store) {
     ObjectName name = query.name();
     try {
-      if (access.find(query, store) instanceof TableReply.FoundVersion object) {
+      if (access.find(query, store) instanceof NamespaceReply.FoundVersion object) {
         return object;
       }
       throw query.id().isEmpty() ? Refusal.NO_SUCH_KEY.because("%s was deleted", name)

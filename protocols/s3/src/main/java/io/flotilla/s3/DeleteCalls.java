@@ -2,11 +2,11 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand.Deletion;
+import io.flotilla.files.namespace.NamespaceCommand.VersionDeletion;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand.Deletion;
-import io.flotilla.files.namespace.TableCommand.VersionDeletion;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;
@@ -25,7 +25,7 @@ record DeleteCalls(ObjectStore store) {
     VersionDeletion deletion =
         new VersionDeletion(new Deletion(request.access().writableObject(), request.headers().condition()),
             request.versionId());
-    TableReply.Removal removal = apply(List.of(deletion), request).getFirst();
+    NamespaceReply.Removal removal = apply(List.of(deletion), request).getFirst();
     if (removal.refusal().isPresent()) {
       throw errorOf(deletion, removal.refusal().get());
     }
@@ -47,9 +47,9 @@ record DeleteCalls(ObjectStore store) {
     if (deletions.isEmpty()) {
       return result;
     }
-    Iterator<TableReply.Removal> removals = apply(deletions, request).iterator();
+    Iterator<NamespaceReply.Removal> removals = apply(deletions, request).iterator();
     for (VersionDeletion deletion : deletions) {
-      TableReply.Removal removal = removals.next();
+      NamespaceReply.Removal removal = removals.next();
       String key = deletion.deletion().name().key();
       if (removal.refusal().isPresent()) {
         addError(result, key, deletion.id(), errorOf(deletion, removal.refusal().get()));
@@ -62,7 +62,7 @@ record DeleteCalls(ObjectStore store) {
     return result;
   }
 
-  private List<TableReply.Removal> apply(List<VersionDeletion> deletions, S3Request request) {
+  private List<NamespaceReply.Removal> apply(List<VersionDeletion> deletions, S3Request request) {
     return request.changing(store).versions().delete(deletions, request.bypassesGovernance());
   }
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.s3.body.StatedHashes;
@@ -69,7 +69,7 @@ record FormCall(ObjectStore store) {
     Optional<URI> redirect = redirectOf(fields);
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
     memory.reserveUpload(maxBytes);
-    TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes, access.isAdmin());
+    NamespaceReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes, access.isAdmin());
     TraitHeaders.addTo(reply, stored);
     answer(reply, Elements.urlOf(exchange.origin(), target, name), name, stored.info(), redirect,
         fields.getOrDefault(STATUS, ""));
@@ -94,7 +94,7 @@ record FormCall(ObjectStore store) {
     return fields;
   }
 
-  private TableReply.Stored store(FormReader reader, ObjectName name, Map<String, String> fields, long minBytes,
+  private NamespaceReply.Stored store(FormReader reader, ObjectName name, Map<String, String> fields, long minBytes,
       long maxBytes, boolean isOfAdmin) throws IOException {
     S3Headers headers = headersOf(fields);
     SortedMap<String, String> stored = headers.toStore();

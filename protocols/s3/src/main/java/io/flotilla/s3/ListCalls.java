@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Listing;
-import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
@@ -20,7 +20,7 @@ import java.util.Optional;
 record ListCalls(ObjectStore store) {
   XmlWriter withMarker(S3Request request) {
     Question question = Question.of(request, "max-keys", request.parameter("marker"));
-    TableReply.ObjectPage page = request.access().list(question.listing, store);
+    NamespaceReply.ObjectPage page = request.access().list(question.listing, store);
     XmlWriter xml = question.begin("ListBucketResult", page.next())
         .add("Marker", question.encode(question.listing.after()));
     page.next().ifPresent(next -> xml.add("NextMarker", question.encode(next)));
@@ -32,14 +32,14 @@ record ListCalls(ObjectStore store) {
     var _ = request.choice("list-type", "2");
     String token = request.parameter("continuation-token");
     Question question = Question.of(request, "max-keys", token.isEmpty() ? request.parameter("start-after") : keyOf(token));
-    TableReply.ObjectPage page = request.access().list(question.listing, store);
+    NamespaceReply.ObjectPage page = request.access().list(question.listing, store);
     XmlWriter xml = question.begin("ListBucketResult", page.next())
         .add("KeyCount", page.objects().size() + page.commonPrefixes().size());
     request.target().parameter("continuation-token").ifPresent(given -> xml.add("ContinuationToken", given));
     request.target().parameter("start-after").ifPresent(key -> xml.add("StartAfter", question.encode(key)));
     page.next().ifPresent(next -> xml.add("NextContinuationToken", tokenOf(next)));
     boolean wantsOwner = request.choice("fetch-owner", "true", "false").equalsIgnoreCase("true");
-    for (TableReply.ListedObject object : page.objects()) {
+    for (NamespaceReply.ListedObject object : page.objects()) {
       question.describe(xml.begin("Contents"), object);
       (wantsOwner ? Elements.addOwner(xml) : xml).end();
     }
@@ -66,15 +66,15 @@ record ListCalls(ObjectStore store) {
     if (afterId.filter(id -> !id.isNull()).isPresent() && question.listing.after().isEmpty()) {
       throw S3Error.INVALID_ARGUMENT.forValue("version-id-marker", idMarker, "sent with a key-marker");
     }
-    TableReply.VersionPage page = store.versions().list(question.listing, afterId);
+    NamespaceReply.VersionPage page = store.versions().list(question.listing, afterId);
     XmlWriter xml = question.begin("ListVersionsResult", page.next())
         .add("KeyMarker", question.encode(question.listing.after()))
         .add("VersionIdMarker", idMarker);
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
         .add("NextVersionIdMarker", page.versions().isEmpty() ? VersionId.NULL : page.versions().getLast().place()));
-    for (TableReply.ListedVersion version : page.versions()) {
-      TableReply.ListedObject object = version.object();
+    for (NamespaceReply.ListedVersion version : page.versions()) {
+      NamespaceReply.ListedObject object = version.object();
       if (version.isMarker()) {
         xml.begin("DeleteMarker").add("Key", question.encode(object.key()))
             .add("LastModified", Elements.time(object.modifiedMillis()));
@@ -90,7 +90,7 @@ record ListCalls(ObjectStore store) {
     var _ = request.access().listableBucket(request.parameter("prefix"));
     Question question = Question.of(request, "max-uploads", request.parameter("key-marker"));
     String idMarker = request.parameter("upload-id-marker");
-    TableReply.UploadPage page = store.listUploads(question.listing,
+    NamespaceReply.UploadPage page = store.listUploads(question.listing,
         idMarker.isEmpty() ? Optional.empty() : Optional.of(Digits.require("upload-id-marker", idMarker)));
     XmlWriter xml = question.echo(XmlWriter.of("ListMultipartUploadsResult").add("Bucket", question.listing.bucket()))
         .add("MaxUploads", question.listing.maxItems()).add("IsTruncated", page.next().isPresent())
@@ -98,7 +98,7 @@ record ListCalls(ObjectStore store) {
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
         .add("NextUploadIdMarker", page.uploads().isEmpty() ? "" : page.uploads().getLast().id()));
-    for (TableReply.UploadInfo upload : page.uploads()) {
+    for (NamespaceReply.UploadInfo upload : page.uploads()) {
       xml.begin("Upload").add("Key", question.encode(upload.key())).add("UploadId", upload.id());
       Elements.addUploadFacts(xml).add("Initiated", Elements.time(upload.createdMillis())).end();
     }
@@ -132,7 +132,7 @@ record ListCalls(ObjectStore store) {
       return encodesKeys ? xml.add("EncodingType", "url") : xml;
     }
 
-    XmlWriter describe(XmlWriter xml, TableReply.ListedObject object) {
+    XmlWriter describe(XmlWriter xml, NamespaceReply.ListedObject object) {
       return Elements.addVersion(xml.add("Key", encode(object.key())), object.modifiedMillis(), object.etag())
           .add("Size", object.sizeBytes()).add("StorageClass", Elements.STORAGE_CLASS);
     }

@@ -1,9 +1,9 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.NamespaceReply.PartInfo;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.PartSummary;
-import io.flotilla.files.namespace.TableReply.PartInfo;
 import io.flotilla.files.namespace.UploadTraits.ChecksumChoice;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.checksum.JoinedCrc;

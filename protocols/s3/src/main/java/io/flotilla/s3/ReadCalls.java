@@ -2,8 +2,8 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.s3.wire.ByteRange;
@@ -27,7 +27,7 @@ record ReadCalls(ObjectStore store) {
 
   void get(S3Request request, S3Reply reply, boolean withBody) throws IOException {
     Optional<Integer> part = request.target().parameter("partNumber").map(UploadCalls::partNumber);
-    TableReply.FoundVersion found =
+    NamespaceReply.FoundVersion found =
         WantedVersion.findOrPublic(request, store, part.orElse(1) - 1, part.isPresent() ? 1 : 0, reply);
     ObjectInfo info = found.info();
     if (answerIfUnwanted(request, reply, info)) {
@@ -78,11 +78,11 @@ record ReadCalls(ObjectStore store) {
   }
 
   /** An object without parts counts as one part. */
-  private static Optional<ByteRange> rangeOfPart(S3Request request, int number, TableReply.FoundVersion found) {
+  private static Optional<ByteRange> rangeOfPart(S3Request request, int number, NamespaceReply.FoundVersion found) {
     if (request.headers().get("range").isPresent()) {
       throw S3Error.INVALID_REQUEST.because("A request may have either Range or partNumber, but not both");
     }
-    TableReply.PartRange parts = found.parts();
+    NamespaceReply.PartRange parts = found.parts();
     int count = Math.max(1, parts.count());
     if (number > count) {
       throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", number, "at most " + count).with("ActualPartCount", count);
@@ -92,7 +92,7 @@ record ReadCalls(ObjectStore store) {
   }
 
   /** Only a checksum of the bytes that the response has. An error must have none, because boto3 would check its body. */
-  private static void addChecksum(S3Request request, ResponseHead head, TableReply.FoundVersion found, boolean isPart,
+  private static void addChecksum(S3Request request, ResponseHead head, NamespaceReply.FoundVersion found, boolean isPart,
       boolean isWhole) {
     ObjectInfo info = found.info();
     if (request.headers().get("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {

@@ -3,11 +3,11 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.FolderName;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
@@ -73,18 +73,18 @@ record RequestAccess(String caller, S3Permissions permissions, S3Target target, 
 
   // A caller without the permission gets what the bucket's policy gives to everybody.
 
-  TableReply.Lookup find(TableQuery.GetVersion query, ObjectStore store) {
+  NamespaceReply.Lookup find(NamespaceQuery.GetVersion query, ObjectStore store) {
     ObjectName name = query.name();
     return ask(permissions.mayRead(name.bucket(), name.key()) ? store : store.asStranger(),
         allowed -> allowed.versions().find(query), "read", name.bucket(), name.key());
   }
 
-  TableReply.ObjectPage list(Listing listing, ObjectStore store) {
+  NamespaceReply.ObjectPage list(Listing listing, ObjectStore store) {
     return ask(permissions.mayRead(listing.bucket(), listing.prefix()) ? store : store.asStranger(),
         allowed -> allowed.list(listing), "list", listing.bucket(), listing.prefix());
   }
 
-  TableReply.Bucket see(ObjectStore store) {
+  NamespaceReply.Bucket see(ObjectStore store) {
     String bucket = S3Names.bucket(target.bucket());
     return ask(permissions.maySee(bucket) ? store : store.asStranger(), allowed -> allowed.bucket(bucket), "see",
         bucket, "");

@@ -1,8 +1,8 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.PublicAccess;
@@ -56,7 +56,7 @@ final class TraitHeaders {
     }
   }
 
-  static void addTo(S3Reply reply, TableReply.Stored stored) {
+  static void addTo(S3Reply reply, NamespaceReply.Stored stored) {
     addUnlessNull(reply, stored.id());
     stored.expiry().ifPresent(expiry -> addExpiry(reply, expiry));
   }
@@ -67,7 +67,7 @@ final class TraitHeaders {
     }
   }
 
-  static void addTo(S3Reply reply, TableReply.FoundVersion found) {
+  static void addTo(S3Reply reply, NamespaceReply.FoundVersion found) {
     Traits traits = found.traits();
     found.expiry().ifPresent(expiry -> addExpiry(reply, expiry));
     if (!traits.tags().isEmpty()) {

@@ -4,12 +4,12 @@ import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand.PartTag;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand.PartTag;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
@@ -48,7 +48,7 @@ record UploadCalls(ObjectStore store) {
     ObjectName name = request.access().writableObject();
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
-    TableReply.PartInfo part = request.body().storePart(store, () -> store.traitsOfUpload(name, id),
+    NamespaceReply.PartInfo part = request.body().storePart(store, () -> store.traitsOfUpload(name, id),
         (draft, checksum) -> store.putPart(name, id, number, draft, checksum));
     reply.stored(part.etag(), part.checksum());
   }
@@ -67,7 +67,7 @@ record UploadCalls(ObjectStore store) {
     try (ObjectStream bytes = store.read(source.version().found(), range.first(), range.length()); Draft draft =
         store.draft(range.length())) {
       draft.readFrom(checksum.watching(bytes));
-      TableReply.PartInfo part = store.putPart(name, id, number, draft, checksum.result());
+      NamespaceReply.PartInfo part = store.putPart(name, id, number, draft, checksum.result());
       return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(),
           part.etag()), part.checksum());
     }
@@ -78,13 +78,13 @@ record UploadCalls(ObjectStore store) {
     String marker = request.parameter("part-number-marker");
     int after = marker.isEmpty() ? 0 : Math.clamp(Digits.require("part-number-marker", marker), 0, MAX_PARTS);
     int size = request.reservePage("max-parts", Listing.MAX_ITEMS);
-    TableReply.PartPage page = store.listParts(name, idOf(request), after, size);
+    NamespaceReply.PartPage page = store.listParts(name, idOf(request), after, size);
     XmlWriter xml = Elements.addUploadFacts(resultOf("ListPartsResult", name).add("UploadId", idOf(request)))
         .add("PartNumberMarker", after).add("NextPartNumberMarker", page.parts().isEmpty() ? after : page.parts().getLast().number())
         .add("MaxParts", size).add("IsTruncated", page.hasMore() && size > 0);
     store.traitsOfUpload(name, idOf(request)).checksum().ifPresent(choice ->
         xml.add("ChecksumAlgorithm", choice.algorithm()).add("ChecksumType", PartChecksums.typeOf(choice.isComposite())));
-    for (TableReply.PartInfo part : page.parts()) {
+    for (NamespaceReply.PartInfo part : page.parts()) {
       Elements.addVersion(xml.begin("Part").add("PartNumber", part.number()), part.modifiedMillis(), part.etag());
       Elements.addChecksum(xml.add("Size", part.sizeBytes()), part.checksum()).end();
     }
@@ -99,7 +99,7 @@ record UploadCalls(ObjectStore store) {
     List<PartTag> parts = elements.stream()
         .map(part -> new PartTag(partNumber(part.require("PartNumber").strip()), Etags.unquote(part.require("ETag")))).toList();
     Optional<Checksum> checksum = checksumOf(name, id, parts, new CompletionClaims(request.headers(), elements));
-    TableReply.Stored stored;
+    NamespaceReply.Stored stored;
     try {
       stored = request.changing(store).completeUpload(name, id, parts, checksum, condition);
     } catch (StoreException failure) {
@@ -121,7 +121,7 @@ record UploadCalls(ObjectStore store) {
     if (choice.isEmpty() && !claims.arePresent()) {
       return Optional.empty();
     }
-    Optional<List<TableReply.PartInfo>> parts = whileOpen(() -> storedParts(name, id, tags));
+    Optional<List<NamespaceReply.PartInfo>> parts = whileOpen(() -> storedParts(name, id, tags));
     parts.ifPresent(claims::check);
     return parts.flatMap(all -> choice.flatMap(chosen -> PartChecksums.join(chosen, all)));
   }
@@ -130,7 +130,7 @@ record UploadCalls(ObjectStore store) {
   private S3Exception explained(StoreException failure, ObjectName name, long id, List<PartTag> tags) {
     S3Exception error = StoreErrors.of(failure);
     if (failure.refusal() == Refusal.INVALID_PART || failure.refusal() == Refusal.PART_TOO_SMALL) {
-      List<TableReply.PartInfo> parts = whileOpen(() -> storedParts(name, id, tags)).orElse(List.of());
+      List<NamespaceReply.PartInfo> parts = whileOpen(() -> storedParts(name, id, tags)).orElse(List.of());
       long minBytes = ObjectStore.UPLOAD_LIMITS.minPartBytes();
       parts.stream().filter(part -> part.sizeBytes() < minBytes).findFirst().ifPresent(part -> error.with("ProposedSize", part.sizeBytes())
           .with("MinSizeAllowed", minBytes).with("PartNumber", part.number()).with("ETag", part.etag()));
@@ -143,8 +143,8 @@ record UploadCalls(ObjectStore store) {
     reply.noContent();
   }
 
-  private List<TableReply.PartInfo> storedParts(ObjectName name, long id, List<PartTag> tags) {
-    Map<PartTag, TableReply.PartInfo> stored = new HashMap<>();
+  private List<NamespaceReply.PartInfo> storedParts(ObjectName name, long id, List<PartTag> tags) {
+    Map<PartTag, NamespaceReply.PartInfo> stored = new HashMap<>();
     for (PartTag tag : tags.stream().sorted(Comparator.comparingInt(PartTag::number)).toList()) {
       if (!stored.containsKey(tag)) {
         store.listParts(name, id, tag.number() - 1, Math.min(tags.size(), Listing.MAX_ITEMS)).parts()

@@ -1,9 +1,9 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
 import java.time.Instant;
@@ -12,32 +12,32 @@ import java.time.Instant;
 final class WantedVersion {
   private WantedVersion() {}
 
-  static TableReply.FoundVersion find(S3Request request, ObjectStore store, S3Reply reply) {
+  static NamespaceReply.FoundVersion find(S3Request request, ObjectStore store, S3Reply reply) {
     return find(request, store, 0, 0, reply);
   }
 
   /** Only for a caller with the permission to read. */
-  static TableReply.FoundVersion find(S3Request request, ObjectStore store, int skippedParts, int maxParts, S3Reply reply) {
-    TableQuery.GetVersion query =
-        new TableQuery.GetVersion(request.access().readableObject(), request.versionId(), skippedParts, maxParts);
+  static NamespaceReply.FoundVersion find(S3Request request, ObjectStore store, int skippedParts, int maxParts, S3Reply reply) {
+    NamespaceQuery.GetVersion query =
+        new NamespaceQuery.GetVersion(request.access().readableObject(), request.versionId(), skippedParts, maxParts);
     return objectIn(store.versions().find(query), query, reply);
   }
 
   /** Also for any caller, if the object is public. */
-  static TableReply.FoundVersion findOrPublic(S3Request request, ObjectStore store, int skippedParts, int maxParts,
+  static NamespaceReply.FoundVersion findOrPublic(S3Request request, ObjectStore store, int skippedParts, int maxParts,
       S3Reply reply) {
     ObjectName name = S3Names.object(request.target().bucket(), request.target().key());
-    TableQuery.GetVersion query = new TableQuery.GetVersion(name, request.versionId(), skippedParts, maxParts);
+    NamespaceQuery.GetVersion query = new NamespaceQuery.GetVersion(name, request.versionId(), skippedParts, maxParts);
     return objectIn(request.access().find(query, store), query, reply);
   }
 
-  private static TableReply.FoundVersion objectIn(TableReply.Lookup lookup, TableQuery.GetVersion query, S3Reply reply) {
+  private static NamespaceReply.FoundVersion objectIn(NamespaceReply.Lookup lookup, NamespaceQuery.GetVersion query, S3Reply reply) {
     return switch (lookup) {
-      case TableReply.FoundVersion found -> {
+      case NamespaceReply.FoundVersion found -> {
         found.id().ifPresent(id -> reply.add(TraitHeaders.VERSION, id));
         yield found;
       }
-      case TableReply.FoundMarker(var id, long modifiedMillis) -> {
+      case NamespaceReply.FoundMarker(var id, long modifiedMillis) -> {
         reply.add(TraitHeaders.VERSION, id);
         reply.add(TraitHeaders.MARKER, true);
         if (query.id().isEmpty()) {

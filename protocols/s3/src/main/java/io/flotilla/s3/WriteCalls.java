@@ -2,10 +2,10 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.XmlWriter;
@@ -22,7 +22,7 @@ record WriteCalls(ObjectStore store) {
     SortedMap<String, String> headers = request.headers().toStore();
     Condition condition = request.headers().condition();
     Traits traits = TraitHeaders.ofWrite(request.headers(), name, store);
-    TableReply.Stored stored = request.body().store(store, () -> store.bucket(name.bucket()),
+    NamespaceReply.Stored stored = request.body().store(store, () -> store.bucket(name.bucket()),
         (draft, checksum) ->
         request.changing(store).put(name, draft, checksum, headers, condition, traits));
     TraitHeaders.addTo(reply, stored);
@@ -35,9 +35,9 @@ record WriteCalls(ObjectStore store) {
     request.headers().get(AcceptedHeaders.ALGORITHM).filter(algorithm -> !source.hasChecksum(algorithm)).ifPresent(_ -> {
       throw MisplacedHeaders.refusalOf(AcceptedHeaders.ALGORITHM, "a copy whose source has no checksum of this algorithm");
     });
-    TableCommand.Copy copy = new TableCommand.Copy(source.name(), source.info().version(), source.info().etag(), name,
+    NamespaceCommand.Copy copy = new NamespaceCommand.Copy(source.name(), source.info().version(), source.info().etag(), name,
         headersOf(request.headers(), source, name), request.headers().condition());
-    TableReply.Stored stored =
+    NamespaceReply.Stored stored =
         request.changing(store).copy(copy, source.mayBeOld(), traitsOf(request.headers(), source, name));
     TraitHeaders.addTo(reply, stored);
     ObjectInfo info = stored.info();

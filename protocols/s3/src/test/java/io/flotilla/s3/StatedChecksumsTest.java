@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.files.namespace.Checksum;
-import io.flotilla.files.namespace.TableReply.PartInfo;
+import io.flotilla.files.namespace.NamespaceReply.PartInfo;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;

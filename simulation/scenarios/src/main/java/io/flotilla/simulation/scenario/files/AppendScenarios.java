@@ -4,8 +4,8 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.List;
@@ -33,14 +33,14 @@ final class AppendScenarios {
 
   /** A refusal must not use up the stamp. */
   private static void afterSeal(FileStory story, Call append) {
-    story.late.hold(TableCommand.Append.class);
-    story.late.hold(TableCommand.Hold.class);
+    story.late.hold(NamespaceCommand.Append.class);
+    story.late.hold(NamespaceCommand.Hold.class);
     History.Entry attempt = story.begin(story.anyNode(), append);
-    story.expect(() -> story.late.countHeld(TableCommand.Append.class) > 0 && story.laws.chunks().stream().noneMatch(Chunk::isOpen),
+    story.expect(() -> story.late.countHeld(NamespaceCommand.Append.class) > 0 && story.laws.chunks().stream().noneMatch(Chunk::isOpen),
         "chunks stay open without holds");
-    story.late.release(TableCommand.Append.class);
+    story.late.release(NamespaceCommand.Append.class);
     story.expectRefusal(attempt, Refusal.CHUNK_SEALED);
-    story.late.release(TableCommand.Hold.class);
+    story.late.release(NamespaceCommand.Hold.class);
     story.retry(append);
   }
 
@@ -58,12 +58,12 @@ final class AppendScenarios {
   /** The command of a crashed node races with the repetition. */
   private static void afterLateCommand(FileStory story, Call append) {
     story.awaitReady();
-    story.late.hold(TableCommand.Append.class);
+    story.late.hold(NamespaceCommand.Append.class);
     Node crashing = story.world.node("n2");
     List.of(crashing, story.world.node("n3")).forEach(node -> story.begin(node, append));
-    story.expect(() -> story.late.countHeld(TableCommand.Append.class) >= 2, "the records are not written");
+    story.expect(() -> story.late.countHeld(NamespaceCommand.Append.class) >= 2, "the records are not written");
     crashing.crash();
-    story.late.release(TableCommand.Append.class);
+    story.late.release(NamespaceCommand.Append.class);
     crashing.start();
     story.awaitReady();
     story.retry(append);

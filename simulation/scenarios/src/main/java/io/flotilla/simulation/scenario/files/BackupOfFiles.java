@@ -6,6 +6,9 @@ import io.flotilla.files.FileBackups;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
@@ -13,9 +16,6 @@ import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.namespace.SavedRecord.SavedVersion;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.StoredObject;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.nio.ByteBuffer;
@@ -122,7 +122,7 @@ final class BackupOfFiles {
     List<SavedVersion> versions = versions();
     int uploads = 0;
     for (int next = 0; next < versions.size(); next++) {
-      TableCommand.LoadVersions load = loadOf(next, next == versions.size() - 1);
+      NamespaceCommand.LoadVersions load = loadOf(next, next == versions.size() - 1);
       for (Piece missing : untilDone(backups -> backups.load(load)).missing()) {
         untilDone(backups -> run(() ->
             backups.store(ID, List.of(new FileBackups.PieceBytes(missing, ByteBuffer.wrap(bytes.get(missing)))))));
@@ -132,18 +132,18 @@ final class BackupOfFiles {
           "the bucket has taken a write during its restore");
       untilDone(backups -> backups.load(load));
       restart(story.anyNode());
-      TableCommand.LoadVersions late = loadOf(world.random().nextInt(next + 1), false);
-      TableReply.LoadState state = untilDone(backups -> backups.load(late));
+      NamespaceCommand.LoadVersions late = loadOf(world.random().nextInt(next + 1), false);
+      NamespaceReply.LoadState state = untilDone(backups -> backups.load(late));
       require(state.versions() == next + 1, RESTORED, "after %d versions, a late load has led to %s", next + 1, state);
     }
     require(uploads == bytes.size(), RESTORED, "%d uploads for %d pieces", uploads, bytes.size());
     checkCopy();
   }
 
-  private TableCommand.LoadVersions loadOf(int number, boolean isLast) {
+  private NamespaceCommand.LoadVersions loadOf(int number, boolean isLast) {
     SavedRecord.SavedBucket bucket = records.stream().filter(SavedRecord.SavedBucket.class::isInstance)
         .map(SavedRecord.SavedBucket.class::cast).findFirst().orElseThrow().named(COPY);
-    return new TableCommand.LoadVersions(ID, bucket, number, List.of(versions().get(number)), isLast, FIRST_INDEX, 10);
+    return new NamespaceCommand.LoadVersions(ID, bucket, number, List.of(versions().get(number)), isLast, FIRST_INDEX, 10);
   }
 
   private void overwrite(ObjectStore store) {
@@ -164,15 +164,15 @@ final class BackupOfFiles {
   }
 
   private StoredObject found(String key) {
-    TableReply reply = story.namespace.ask(new TableQuery.GetObject(new ObjectName(COPY, key)));
-    require(reply instanceof TableReply.Found, RESTORED, "%s: %s", key, reply);
-    return ((TableReply.Found) reply).object();
+    NamespaceReply reply = story.namespace.ask(new NamespaceQuery.GetObject(new ObjectName(COPY, key)));
+    require(reply instanceof NamespaceReply.Found, RESTORED, "%s: %s", key, reply);
+    return ((NamespaceReply.Found) reply).object();
   }
 
   private void read(long view) {
-    for (Optional<TableQuery.BackupPlace> next = Optional.of(TableQuery.BackupPlace.START); next.isPresent(); ) {
-      TableQuery.BackupPlace place = next.get();
-      TableReply.SavedPage page = untilDone(backups -> backups.read(view, place));
+    for (Optional<NamespaceQuery.BackupPlace> next = Optional.of(NamespaceQuery.BackupPlace.START); next.isPresent(); ) {
+      NamespaceQuery.BackupPlace place = next.get();
+      NamespaceReply.SavedPage page = untilDone(backups -> backups.read(view, place));
       records.addAll(page.records());
       next = page.next();
     }

@@ -3,11 +3,11 @@ package io.flotilla.simulation.scenario.files;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.ObjectStream;
@@ -49,14 +49,14 @@ sealed interface Call {
 
   /** A call that takes effect with one command, or begins a snapshot with it. */
   sealed interface Change extends Call permits Put, Copy, Delete, Upload, StampedCall {
-    boolean isSentAs(TableCommand command, String tag);
+    boolean isSentAs(NamespaceCommand command, String tag);
   }
 
   /** Skips this share of the object, and reads the rest. */
   record Get(String key, double skippedShare) implements Call {
     @Override
     public String run(Client client) {
-      TableReply.Found found = client.store.find(nameOf(key));
+      NamespaceReply.Found found = client.store.find(nameOf(key));
       ObjectInfo info = found.object().info();
       int from = skipped((int) info.sizeBytes());
       try (ObjectStream stream = client.store.read(found, from, info.sizeBytes() - from)) {
@@ -88,7 +88,7 @@ sealed interface Call {
   record ListPage(Listing listing) implements Call {
     @Override
     public String run(Client client) {
-      TableReply.ObjectPage page = client.store.list(listing);
+      NamespaceReply.ObjectPage page = client.store.list(listing);
       return page.objects().stream().map(object -> object.key() + "=" + object.etag()).toList() + " " + page.commonPrefixes() + page.next();
     }
 
@@ -125,8 +125,8 @@ sealed interface Call {
     }
 
     @Override
-    public boolean isSentAs(TableCommand command, String tag) {
-      return command instanceof TableCommand.Put put && put.headers().containsKey(tag);
+    public boolean isSentAs(NamespaceCommand command, String tag) {
+      return command instanceof NamespaceCommand.Put put && put.headers().containsKey(tag);
     }
 
     @Override
@@ -140,8 +140,8 @@ sealed interface Call {
     public String run(Client client) {
       ObjectInfo found = client.store.find(nameOf(source)).object().info();
       client.dawdle.run();
-      TableCommand.Copy copy =
-          new TableCommand.Copy(nameOf(source), found.version(), found.etag(), nameOf(target), client.headers(), condition);
+      NamespaceCommand.Copy copy =
+          new NamespaceCommand.Copy(nameOf(source), found.version(), found.etag(), nameOf(target), client.headers(), condition);
       return client.store.copy(copy, false, Traits.NONE).info().etag();
     }
 
@@ -152,8 +152,8 @@ sealed interface Call {
     }
 
     @Override
-    public boolean isSentAs(TableCommand command, String tag) {
-      return command instanceof TableCommand.Copy copy && copy.headers().containsKey(tag);
+    public boolean isSentAs(NamespaceCommand command, String tag) {
+      return command instanceof NamespaceCommand.Copy copy && copy.headers().containsKey(tag);
     }
 
     @Override
@@ -180,12 +180,12 @@ sealed interface Call {
     }
 
     @Override
-    public boolean isSentAs(TableCommand command, String tag) {
-      return command.equals(new TableCommand.Delete(deletions(tag)));
+    public boolean isSentAs(NamespaceCommand command, String tag) {
+      return command.equals(new NamespaceCommand.Delete(deletions(tag)));
     }
 
-    private List<TableCommand.Deletion> deletions(String tag) {
-      return List.of(new TableCommand.Deletion(nameOf(key), condition), new TableCommand.Deletion(nameOf(tag), Condition.NONE));
+    private List<NamespaceCommand.Deletion> deletions(String tag) {
+      return List.of(new NamespaceCommand.Deletion(nameOf(key), condition), new NamespaceCommand.Deletion(nameOf(tag), Condition.NONE));
     }
   }
 
@@ -194,11 +194,11 @@ sealed interface Call {
     @Override
     public String run(Client client) {
       long id = client.store.createUpload(nameOf(key), client.headers(), UploadTraits.NONE).id();
-      BiFunction<Integer, Body, TableCommand.PartTag> send = (number, part) -> new TableCommand.PartTag(number,
+      BiFunction<Integer, Body, NamespaceCommand.PartTag> send = (number, part) -> new NamespaceCommand.PartTag(number,
           part.write(client.store, draft -> client.store.putPart(nameOf(key), id, number, draft, Optional.empty()).etag()));
       var _ = send.apply(1, parts.getLast());
       var _ = send.apply(parts.size() + 1, parts.getLast());
-      List<TableCommand.PartTag> tags = IntStream.range(0, parts.size()).mapToObj(i -> send.apply(i + 1, parts.get(i))).toList();
+      List<NamespaceCommand.PartTag> tags = IntStream.range(0, parts.size()).mapToObj(i -> send.apply(i + 1, parts.get(i))).toList();
       client.dawdle.run();
       return client.store.completeUpload(nameOf(key), id, tags, Optional.empty(), condition).info().etag();
     }
@@ -209,8 +209,8 @@ sealed interface Call {
     }
 
     @Override
-    public boolean isSentAs(TableCommand command, String tag) {
-      return command instanceof TableCommand.CompleteUpload complete && complete.parts().getLast().etag().equals(parts.getLast().etag());
+    public boolean isSentAs(NamespaceCommand command, String tag) {
+      return command instanceof NamespaceCommand.CompleteUpload complete && complete.parts().getLast().etag().equals(parts.getLast().etag());
     }
 
     @Override

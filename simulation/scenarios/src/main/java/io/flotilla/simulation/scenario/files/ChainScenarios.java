@@ -2,8 +2,8 @@ package io.flotilla.simulation.scenario.files;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -25,16 +25,16 @@ final class ChainScenarios {
     Piece piece = story.put(story.anyNode(), "a", Stage.CHUNK_BYTES);
     Node joiner = world.node("n4");
     SimulatedDisk disk = story.disk(joiner);
-    story.late.hold(TableCommand.Join.class);
+    story.late.hold(NamespaceCommand.Join.class);
     disk.becomeHuge();
     joiner.start();
-    story.expect(() -> story.late.countHeld(TableCommand.Join.class) > 0, "the wanted node does not join");
+    story.expect(() -> story.late.countHeld(NamespaceCommand.Join.class) > 0, "the wanted node does not join");
     joiner.crash();
     disk.become(SimulatedDisk.State.NEARLY_FULL);
-    story.late.hold(TableCommand.Seal.class);
+    story.late.hold(NamespaceCommand.Seal.class);
     joiner.start();
-    story.expect(() -> story.late.countHeld(TableCommand.Seal.class) > 0 || !disk.hasDurably(piece), "the node keeps a needless file");
-    List<Class<? extends TableCommand>> order = List.of(TableCommand.Seal.class, TableCommand.Join.class);
+    story.expect(() -> story.late.countHeld(NamespaceCommand.Seal.class) > 0 || !disk.hasDurably(piece), "the node keeps a needless file");
+    List<Class<? extends NamespaceCommand>> order = List.of(NamespaceCommand.Seal.class, NamespaceCommand.Join.class);
     (story.variant(2) == 0 ? order : order.reversed()).forEach(type -> world.kernel().await(story.late.release(type)));
     disk.become(SimulatedDisk.State.HEALTHY);
     story.end();

@@ -2,9 +2,9 @@ package io.flotilla.simulation.scenario.files;
 
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Stamp;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Network;
@@ -28,9 +28,9 @@ final class FileSwarm {
   private static final List<String> KEYS = List.of("a", "a-b", "a/", "a/x", "a//y", "a0", "Ａ", "😀");
   private static final List<String> FOLDERS = List.of("a/", "a//", "c/", "c/a/", "d/");
   private static final int WRITERS = 4;
-  private static final List<Class<? extends TableCommand>> DELAYED = List.of(TableCommand.Join.class, TableCommand.Seal.class,
-      TableCommand.Hold.class, TableCommand.Put.class, TableCommand.Open.class, TableCommand.Announce.class,
-      TableCommand.Append.class, TableCommand.Rename.class, TableCommand.BeginSnapshot.class);
+  private static final List<Class<? extends NamespaceCommand>> DELAYED = List.of(NamespaceCommand.Join.class, NamespaceCommand.Seal.class,
+      NamespaceCommand.Hold.class, NamespaceCommand.Put.class, NamespaceCommand.Open.class, NamespaceCommand.Announce.class,
+      NamespaceCommand.Append.class, NamespaceCommand.Rename.class, NamespaceCommand.BeginSnapshot.class);
 
   private final World world;
   private final RandomGenerator random;
@@ -130,7 +130,7 @@ final class FileSwarm {
     Network network = world.network();
     Node other = story.anyNode();
     SimulatedDisk disk = story.disk(node);
-    Class<? extends TableCommand> type = story.anyOf(DELAYED);
+    Class<? extends NamespaceCommand> type = story.anyOf(DELAYED);
     switch (random.nextInt(12)) {
       case 0, 1 -> crash(node);
       case 2 -> forAWhile(node::pause, node::resume);

@@ -1,8 +1,8 @@
 package io.flotilla.simulation.scenario.files;
 
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -52,13 +52,13 @@ final class History {
   }
 
   /** Returns whether the command was that of a call, or has ended a snapshot. */
-  boolean onApplied(TableCommand command, TableReply reply) {
+  boolean onApplied(NamespaceCommand command, NamespaceReply reply) {
     Optional<Entry> sender = entries.stream()
         .filter(entry -> entry.call instanceof Call.Change change && change.isSentAs(command, entry.tag)).findFirst();
     sender.ifPresent(entry -> entry.apply(reply));
-    boolean isAboutFolders = isCopying() || command instanceof TableCommand.Repeatable;
+    boolean isAboutFolders = isCopying() || command instanceof NamespaceCommand.Repeatable;
     boolean hasChanged = model.maybeEndSnapshot(namespace) || sender.isPresent();
-    if (command instanceof TableCommand.Append) {
+    if (command instanceof NamespaceCommand.Append) {
       compareListings(RECORDS_LAND_ONCE);
     } else if (isAboutFolders) {
       compareListings(WHOLE_FOLDERS);
@@ -101,10 +101,10 @@ final class History {
       }
     }
 
-    private void apply(TableReply reply) {
+    private void apply(NamespaceReply reply) {
       world.check(applied.isEmpty() && answer.getNow(Answer.UNKNOWN).equals(Answer.UNKNOWN), LINEARIZABILITY,
           "%s is applied twice, or after its refusal", call);
-      if (isCopying() && reply instanceof TableReply.Refused(var refusal, _) && refusal == Refusal.FROZEN) {
+      if (isCopying() && reply instanceof NamespaceReply.Refused(var refusal, _) && refusal == Refusal.FROZEN) {
         possible.add(new Answer.Refused(refusal)); // The node sends the command again, until its time limit.
       } else {
         applied = Optional.of(model.apply(call, reply));

@@ -4,9 +4,9 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.machines.SessionMachine;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.namespace.Proposal;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.simulation.cluster.ObservedMachine;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ import java.util.random.RandomGenerator;
 
 /** Holds commands of the namespace back, as a network may. They can still arrive after their sender has crashed. */
 final class LateCommands {
-  private record Held(TableCommand command, GroupRequest request, CompletableFuture<GroupReply> reply) {}
+  private record Held(NamespaceCommand command, GroupRequest request, CompletableFuture<GroupReply> reply) {}
 
   private final Supplier<GroupClient> anyRouter;
   private final List<GroupRequest> sent = new ArrayList<>();
   private final List<Held> held = new ArrayList<>();
-  private final Set<Class<? extends TableCommand>> heldTypes = new HashSet<>();
+  private final Set<Class<? extends NamespaceCommand>> heldTypes = new HashSet<>();
 
   LateCommands(Supplier<GroupClient> anyRouter) {
     this.anyRouter = anyRouter;
@@ -49,21 +49,21 @@ final class LateCommands {
     };
   }
 
-  void hold(Class<? extends TableCommand> type) {
+  void hold(Class<? extends NamespaceCommand> type) {
     heldTypes.add(type);
   }
 
   /** Later commands pass. The held ones stay held. */
-  void stopHolding(Class<? extends TableCommand> type) {
+  void stopHolding(Class<? extends NamespaceCommand> type) {
     heldTypes.remove(type);
   }
 
-  long countHeld(Class<? extends TableCommand> type) {
+  long countHeld(Class<? extends NamespaceCommand> type) {
     return held.stream().map(Held::command).filter(type::isInstance).count();
   }
 
   /** Completes when all held commands of this type have their replies. */
-  CompletionStage<?> release(Class<? extends TableCommand> type) {
+  CompletionStage<?> release(Class<? extends NamespaceCommand> type) {
     heldTypes.remove(type);
     List<Held> due = held.stream().filter(next -> type.isInstance(next.command)).toList();
     held.removeAll(due);
@@ -78,8 +78,8 @@ final class LateCommands {
   }
 
   /** Only the sessions know the format around a command, so empty ones unwrap it. */
-  private static TableCommand commandOf(GroupRequest request) {
-    List<TableCommand> seen = new ArrayList<>();
+  private static NamespaceCommand commandOf(GroupRequest request) {
+    List<NamespaceCommand> seen = new ArrayList<>();
     new SessionMachine(NamespaceClient.KIND, new ObservedMachine(new NamespaceMachine()) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {

@@ -5,10 +5,10 @@ import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.rules.Traits;
@@ -64,7 +64,7 @@ final class LateDestruction {
     delay(put("a"), DONE, put("a"));
     delay(store -> {
       ObjectInfo source = store.find(name("b")).object().info();
-      store.copy(new TableCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(),
+      store.copy(new NamespaceCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(),
           Condition.NONE), false, Traits.NONE);
     }, DONE, put("a"));
   }
@@ -86,13 +86,13 @@ final class LateDestruction {
   /** The first attempt arrives last. */
   private void delay(Consumer<ObjectStore> call, Answer ofRetry, Consumer<ObjectStore> createAgain) {
     calls++;
-    story.late.hold(TableCommand.Attempted.class);
+    story.late.hold(NamespaceCommand.Attempted.class);
     story.world.kernel().go("stalled client", () -> send(1, call));
-    story.expect(() -> story.late.countHeld(TableCommand.Attempted.class) > 0, "the first attempt sends no command");
-    story.late.stopHolding(TableCommand.Attempted.class);
+    story.expect(() -> story.late.countHeld(NamespaceCommand.Attempted.class) > 0, "the first attempt sends no command");
+    story.late.stopHolding(NamespaceCommand.Attempted.class);
     attempt(2, call, ofRetry);
     run(createAgain);
-    expectNoChange(() -> story.world.kernel().await(story.late.release(TableCommand.Attempted.class)));
+    expectNoChange(() -> story.world.kernel().await(story.late.release(NamespaceCommand.Attempted.class)));
   }
 
   /** The first attempt succeeds, but its client does not learn that. */
@@ -151,7 +151,7 @@ final class LateDestruction {
   }
 
   private static Consumer<ObjectStore> delete(String key) {
-    return store -> store.delete(List.of(new TableCommand.Deletion(name(key), Condition.NONE)));
+    return store -> store.delete(List.of(new NamespaceCommand.Deletion(name(key), Condition.NONE)));
   }
 
   private static Consumer<ObjectStore> rename(String source, String target) {

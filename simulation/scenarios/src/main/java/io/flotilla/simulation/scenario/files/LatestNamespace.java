@@ -3,12 +3,12 @@ package io.flotilla.simulation.scenario.files;
 import io.flotilla.cluster.machines.SessionMachine;
 import io.flotilla.codec.Level;
 import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceMachine;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Proposal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.cluster.MachineSnapshots;
@@ -30,10 +30,10 @@ final class LatestNamespace {
   private static final int RESTORED_EVERY = 8;
 
   /** {@code wallMillis} is by the sender's clock. */
-  record Applied(long index, long wallMillis, TableCommand command, TableReply reply) {}
+  record Applied(long index, long wallMillis, NamespaceCommand command, NamespaceReply reply) {}
 
   /** The alarm and the summary come from indexes, which a restore must rebuild. */
-  private record Answers(Optional<Long> alarmMillis, List<TableReply> replies) {}
+  private record Answers(Optional<Long> alarmMillis, List<NamespaceReply> replies) {}
 
   /** A replica on disk has another snapshot and another size. */
   private record State(int checksum, long sizeBytes, Answers answers) {
@@ -78,8 +78,8 @@ final class LatestNamespace {
   private byte[] follow(long index, long timeMillis, byte[] proposal) {
     byte[] replyBytes = namespace.apply(index, timeMillis, proposal);
     Proposal decoded = Proposal.CODEC.decodeTrusted(proposal);
-    TableCommand command = decoded.command();
-    TableReply reply = TableReply.CODEC.decodeTrusted(replyBytes);
+    NamespaceCommand command = decoded.command();
+    NamespaceReply reply = NamespaceReply.CODEC.decodeTrusted(replyBytes);
     world.line("the namespace applies %s: %s", command, reply);
     onApplied.accept(new Applied(index, decoded.wallMillis(), command, reply));
     if (index % RESTORED_EVERY == 0) {
@@ -95,36 +95,36 @@ final class LatestNamespace {
 
   private static Answers answersOf(StateMachine machine) {
     return new Answers(machine.alarm().map(StateMachine.Alarm::timeMillis),
-        List.of(ask(machine, new TableQuery.Summarize()),
-            ask(machine, new TableQuery.ListVersions(Call.ALL, Optional.empty()))));
+        List.of(ask(machine, new NamespaceQuery.Summarize()),
+            ask(machine, new NamespaceQuery.ListVersions(Call.ALL, Optional.empty()))));
   }
 
-  TableReply ask(TableQuery query) {
+  NamespaceReply ask(NamespaceQuery query) {
     return ask(namespace, query);
   }
 
   List<Chunk> chunks() {
-    return ((TableReply.ChunkPage) ask(namespace, new TableQuery.ListChunks(0))).chunks();
+    return ((NamespaceReply.ChunkPage) ask(namespace, new NamespaceQuery.ListChunks(0))).chunks();
   }
 
   List<Piece> livePieces(long chunk) {
-    return ((TableReply.PiecePage) ask(namespace, new TableQuery.ListPieces(chunk, 0))).pieces();
+    return ((NamespaceReply.PiecePage) ask(namespace, new NamespaceQuery.ListPieces(chunk, 0))).pieces();
   }
 
-  List<TableReply.ListedObject> objects() {
-    return ((TableReply.ObjectPage) ask(namespace, new TableQuery.ListObjects(Call.ALL))).objects();
+  List<NamespaceReply.ListedObject> objects() {
+    return ((NamespaceReply.ObjectPage) ask(namespace, new NamespaceQuery.ListObjects(Call.ALL))).objects();
   }
 
   boolean isCopying(long snapshot) {
-    return ask(namespace, new TableQuery.GetSnapshot(snapshot)) instanceof TableReply.SnapshotState(_, var objects) && objects.isEmpty();
+    return ask(namespace, new NamespaceQuery.GetSnapshot(snapshot)) instanceof NamespaceReply.SnapshotState(_, var objects) && objects.isEmpty();
   }
 
   /** Empty if there is no such object. */
   List<Piece> piecesOf(String key) {
-    return ask(namespace, new TableQuery.GetObject(Call.nameOf(key))) instanceof TableReply.Found found ? found.object().pieces() : List.of();
+    return ask(namespace, new NamespaceQuery.GetObject(Call.nameOf(key))) instanceof NamespaceReply.Found found ? found.object().pieces() : List.of();
   }
 
-  private static TableReply ask(StateMachine machine, TableQuery query) {
-    return TableReply.CODEC.decodeTrusted(machine.query(TableQuery.CODEC.encode(query)).orElseThrow());
+  private static NamespaceReply ask(StateMachine machine, NamespaceQuery query) {
+    return NamespaceReply.CODEC.decodeTrusted(machine.query(NamespaceQuery.CODEC.encode(query)).orElseThrow());
   }
 }

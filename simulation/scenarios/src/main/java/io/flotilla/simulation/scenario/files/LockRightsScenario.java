@@ -7,12 +7,12 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.DefaultRetention;
@@ -62,13 +62,13 @@ final class LockRightsScenario {
 
   /** The writer's default is the longer one when it is sent, but no longer when it arrives. */
   private void sendALateDefault() {
-    story.late.hold(TableCommand.WithoutAdmin.class);
+    story.late.hold(NamespaceCommand.WithoutAdmin.class);
     CompletableFuture<Boolean> late =
         story.start(story.anyNode(), store -> setDefault(COMPLIANCE, 20).accept(store.withAdmin(false)));
-    story.expect(() -> story.late.countHeld(TableCommand.WithoutAdmin.class) > 0, "the writer sends no command");
+    story.expect(() -> story.late.countHeld(NamespaceCommand.WithoutAdmin.class) > 0, "the writer sends no command");
     asAdmin(setDefault(COMPLIANCE, 30));
-    List<TableReply> before = locks();
-    story.world.kernel().await(story.late.release(TableCommand.WithoutAdmin.class));
+    List<NamespaceReply> before = locks();
+    story.world.kernel().await(story.late.release(NamespaceCommand.WithoutAdmin.class));
     require(!story.world.kernel().await(late) && locks().equals(before), DEFAULTS_STAY, "a late command has left %s", locks());
   }
 
@@ -102,7 +102,7 @@ final class LockRightsScenario {
 
   private static void copy(ObjectStore store, Traits traits) {
     ObjectInfo source = store.find(OBJECT).object().info();
-    store.copy(new TableCommand.Copy(OBJECT, source.version(), source.etag(), OBJECT, new TreeMap<>(), Condition.NONE), false, traits);
+    store.copy(new NamespaceCommand.Copy(OBJECT, source.version(), source.etag(), OBJECT, new TreeMap<>(), Condition.NONE), false, traits);
   }
 
   private static Consumer<ObjectStore> setDefault(LockMode mode, int days) {
@@ -123,7 +123,7 @@ final class LockRightsScenario {
 
   /** The call is that of a writer. */
   private void expectRefusal(String law, Consumer<ObjectStore> call) {
-    List<TableReply> before = locks();
+    List<NamespaceReply> before = locks();
     Answer answer = story.on(story.anyNode(), service -> Answer.of(() -> {
       call.accept(service.objects());
       return "done";
@@ -133,8 +133,8 @@ final class LockRightsScenario {
   }
 
   /** The bucket's default, and the current version with its retention. */
-  private List<TableReply> locks() {
-    return List.of(story.namespace.ask(new TableQuery.GetSetting(Call.BUCKET, BucketSetting.SettingKind.OBJECT_LOCK)),
-        story.namespace.ask(new TableQuery.GetVersion(OBJECT, Optional.empty())));
+  private List<NamespaceReply> locks() {
+    return List.of(story.namespace.ask(new NamespaceQuery.GetSetting(Call.BUCKET, BucketSetting.SettingKind.OBJECT_LOCK)),
+        story.namespace.ask(new NamespaceQuery.GetVersion(OBJECT, Optional.empty())));
   }
 }

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.scenario.files;
 
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableReply;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,29 +34,29 @@ final class Model {
   }
 
   /** Returns the answer that the client must get. The namespace's reply decides only what depends on timing. */
-  Answer apply(Call call, TableReply reply) {
+  Answer apply(Call call, NamespaceReply reply) {
     return call instanceof StampedCall stamped ? applyOnce(stamped, reply) : applyFirst(call, reply);
   }
 
-  private Answer applyOnce(StampedCall call, TableReply reply) {
+  private Answer applyOnce(StampedCall call, NamespaceReply reply) {
     long sequence = call.stamp().sequence();
     Receipt latest = receipts.get(call.stamp().session());
     if (latest != null && latest.sequence >= sequence) {
       return latest.sequence == sequence ? latest.answer : new Answer.Refused(Refusal.STALE_STAMP);
     }
     Answer answer = applyFirst(call, reply);
-    if (answer instanceof Answer.Returned || reply instanceof TableReply.SnapshotState) {
+    if (answer instanceof Answer.Returned || reply instanceof NamespaceReply.SnapshotState) {
       receipts.put(call.stamp().session(), new Receipt(sequence, answer));
     }
     return answer;
   }
 
-  private Answer applyFirst(Call call, TableReply reply) {
-    if (reply instanceof TableReply.SnapshotState(long id, _)) {
+  private Answer applyFirst(Call call, NamespaceReply reply) {
+    if (reply instanceof NamespaceReply.SnapshotState(long id, _)) {
       copying = Optional.of(new Copying(id, call));
       return predict(call);
     }
-    return reply instanceof TableReply.Refused(var refusal, _) && call.mayMeet(refusal)
+    return reply instanceof NamespaceReply.Refused(var refusal, _) && call.mayMeet(refusal)
         ? new Answer.Refused(refusal) : Answer.of(() -> call.applyTo(objects));
   }
 

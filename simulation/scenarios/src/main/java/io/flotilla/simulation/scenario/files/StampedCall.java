@@ -2,11 +2,11 @@ package io.flotilla.simulation.scenario.files;
 
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.Stamp;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -25,8 +25,8 @@ sealed interface StampedCall extends Call.Change {
   }
 
   @Override
-  default boolean isSentAs(TableCommand command, String tag) {
-    return command instanceof TableCommand.Repeatable repeatable && repeatable.stamp().equals(stampWith(tag));
+  default boolean isSentAs(NamespaceCommand command, String tag) {
+    return command instanceof NamespaceCommand.Repeatable repeatable && repeatable.stamp().equals(stampWith(tag));
   }
 
   record Append(String key, Body body, Condition condition, Optional<Long> offset, Stamp stamp) implements StampedCall {
@@ -47,7 +47,7 @@ sealed interface StampedCall extends Call.Change {
       }
       Body after = before.followedBy(body);
       model.put(key, after);
-      return new TableReply.Appended(before.sizeBytes(), after.sizeBytes(), after.etag()).toString();
+      return new NamespaceReply.Appended(before.sizeBytes(), after.sizeBytes(), after.etag()).toString();
     }
 
     @Override

@@ -4,10 +4,10 @@ import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.DefaultRetention;
 import io.flotilla.files.rules.Lifecycle;
@@ -87,7 +87,7 @@ final class VersionCalls {
 
   /** The bytes must be those that were written, however old the version is. */
   void read(ObjectStore store, ObjectName name, Optional<VersionId> id) {
-    if (store.versions().find(new TableQuery.GetVersion(name, id)) instanceof TableReply.FoundVersion found) {
+    if (store.versions().find(new NamespaceQuery.GetVersion(name, id)) instanceof NamespaceReply.FoundVersion found) {
       try (ObjectStream stream = store.read(found.found(), 0, found.info().sizeBytes())) {
         story.world.check(Arrays.equals(stream.readAllBytes(), bodies.get(found.info().etag()).bytes()), "Linearizability",
             "%s of %s has other bytes", id, name);
@@ -99,18 +99,18 @@ final class VersionCalls {
 
   private static Consumer<ObjectStore> copy(ObjectName source, Optional<VersionId> id, ObjectName target, Traits traits) {
     return store -> {
-      if (store.versions().find(new TableQuery.GetVersion(source, id)) instanceof TableReply.FoundVersion found) {
-        store.copy(new TableCommand.Copy(source, found.info().version(), found.info().etag(), target, new TreeMap<>(),
+      if (store.versions().find(new NamespaceQuery.GetVersion(source, id)) instanceof NamespaceReply.FoundVersion found) {
+        store.copy(new NamespaceCommand.Copy(source, found.info().version(), found.info().etag(), target, new TreeMap<>(),
             Condition.NONE), id.isPresent(), traits);
       }
     };
   }
 
-  static TableCommand.VersionDeletion deletionOf(String key, Optional<VersionId> id) {
-    return new TableCommand.VersionDeletion(new TableCommand.Deletion(Call.nameOf(key), Condition.NONE), id);
+  static NamespaceCommand.VersionDeletion deletionOf(String key, Optional<VersionId> id) {
+    return new NamespaceCommand.VersionDeletion(new NamespaceCommand.Deletion(Call.nameOf(key), Condition.NONE), id);
   }
 
-  private static Consumer<ObjectStore> delete(List<TableCommand.VersionDeletion> deletions, boolean bypassesGovernance) {
+  private static Consumer<ObjectStore> delete(List<NamespaceCommand.VersionDeletion> deletions, boolean bypassesGovernance) {
     return store -> store.versions().delete(deletions, bypassesGovernance);
   }
 

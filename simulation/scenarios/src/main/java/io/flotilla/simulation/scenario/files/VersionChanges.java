@@ -5,10 +5,10 @@ import static io.flotilla.simulation.scenario.files.VersionModel.refuseIf;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Content;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.RetentionPeriod;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.rules.VersionId;
@@ -28,21 +28,21 @@ record VersionChanges(VersionModel model, LatestNamespace.Applied applied, long 
    */
   List<Optional<Refusal>> apply() {
     return switch (applied.command()) {
-      case TableCommand.Delete(var deletions) ->
-          delete(deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty()))
+      case NamespaceCommand.Delete(var deletions) ->
+          delete(deletions.stream().map(deletion -> new NamespaceCommand.VersionDeletion(deletion, Optional.empty()))
               .toList(), false);
-      case TableCommand.DeleteVersions(var deletions, boolean bypasses) -> delete(deletions, bypasses);
-      case TableCommand.Put put -> one(() -> put(put, Traits.NONE));
-      case TableCommand.PutWithTraits(var put, var traits) -> one(() -> put(put, traits));
-      case TableCommand.Copy copy -> one(() -> copy(copy, false, Traits.NONE));
-      case TableCommand.CopyWithTraits(var copy, boolean isOfAny, var traits) -> one(() -> copy(copy, isOfAny, traits));
-      case TableCommand.Amend amend -> one(() -> amend(amend));
-      case TableCommand.Configure(_, var setting) -> one(() -> model.configure(setting));
-      case TableCommand.Unconfigure(_, var kind) -> one(() -> model.unconfigure(kind));
-      case TableCommand.DeleteBucket _ -> one(model::reset);
-      case TableCommand.Append _ -> one(() -> refuseIf(model.hasVersioning(), Refusal.VERSIONED));
-      case TableCommand.Rename rename -> one(() -> model.rename(rename.source().key(), rename.target().key()));
-      case TableCommand.BeginSnapshot snapshot ->
+      case NamespaceCommand.DeleteVersions(var deletions, boolean bypasses) -> delete(deletions, bypasses);
+      case NamespaceCommand.Put put -> one(() -> put(put, Traits.NONE));
+      case NamespaceCommand.PutWithTraits(var put, var traits) -> one(() -> put(put, traits));
+      case NamespaceCommand.Copy copy -> one(() -> copy(copy, false, Traits.NONE));
+      case NamespaceCommand.CopyWithTraits(var copy, boolean isOfAny, var traits) -> one(() -> copy(copy, isOfAny, traits));
+      case NamespaceCommand.Amend amend -> one(() -> amend(amend));
+      case NamespaceCommand.Configure(_, var setting) -> one(() -> model.configure(setting));
+      case NamespaceCommand.Unconfigure(_, var kind) -> one(() -> model.unconfigure(kind));
+      case NamespaceCommand.DeleteBucket _ -> one(model::reset);
+      case NamespaceCommand.Append _ -> one(() -> refuseIf(model.hasVersioning(), Refusal.VERSIONED));
+      case NamespaceCommand.Rename rename -> one(() -> model.rename(rename.source().key(), rename.target().key()));
+      case NamespaceCommand.BeginSnapshot snapshot ->
           one(() -> model.snapshot(snapshot.source().prefix(), snapshot.target().key(), applied.wallMillis()));
       default -> List.of();
     };
@@ -61,23 +61,23 @@ record VersionChanges(VersionModel model, LatestNamespace.Applied applied, long 
     }
   }
 
-  private void put(TableCommand.Put put, Traits traits) {
+  private void put(NamespaceCommand.Put put, Traits traits) {
     String key = put.name().key();
     refuseIf(put.condition() instanceof Condition.IfAbsent && model.object(key).isPresent(), Refusal.CONDITION_FAILED);
     refuseIf(isAnswered(0, Refusal.CHUNK_SEALED), Refusal.CHUNK_SEALED);
     model.put(key, applied.index(), put.content(), traits, applied.wallMillis(), applied.wallMillis());
   }
 
-  private void copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
+  private void copy(NamespaceCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
     String key = copy.source().key();
     refuseIf(!isOfAnyVersion && model.object(key).isEmpty(), Refusal.NO_SUCH_KEY);
     Optional<Content> source = model.versionsOf(key).stream().limit(isOfAnyVersion ? Long.MAX_VALUE : 1)
         .filter(entry -> entry.sequence() == copy.sourceVersion()).findFirst().flatMap(Entry::content);
     refuseIf(source.isEmpty(), Refusal.SOURCE_CHANGED);
-    put(new TableCommand.Put(copy.target(), source.orElseThrow(), copy.headers(), copy.condition()), traits);
+    put(new NamespaceCommand.Put(copy.target(), source.orElseThrow(), copy.headers(), copy.condition()), traits);
   }
 
-  private List<Optional<Refusal>> delete(List<TableCommand.VersionDeletion> deletions, boolean bypassesGovernance) {
+  private List<Optional<Refusal>> delete(List<NamespaceCommand.VersionDeletion> deletions, boolean bypassesGovernance) {
     return IntStream.range(0, deletions.size()).mapToObj(i -> refusalOf(() -> {
       String key = deletions.get(i).deletion().name().key();
       Optional<VersionId> id = deletions.get(i).id();
@@ -92,7 +92,7 @@ record VersionChanges(VersionModel model, LatestNamespace.Applied applied, long 
     })).toList();
   }
 
-  private void amend(TableCommand.Amend amend) {
+  private void amend(NamespaceCommand.Amend amend) {
     String key = amend.name().key();
     Optional<Entry> found = model.find(key, amend.id());
     refuseIf(amend.id().isEmpty() && model.object(key).isEmpty(), Refusal.NO_SUCH_KEY);
@@ -122,8 +122,8 @@ record VersionChanges(VersionModel model, LatestNamespace.Applied applied, long 
 
   List<Optional<Refusal>> refusalsOfReply() {
     return switch (applied.reply()) {
-      case TableReply.Refused refused -> List.of(Optional.of(refused.refusal()));
-      case TableReply.Removed removed -> removed.removals().stream().map(TableReply.Removal::refusal).toList();
+      case NamespaceReply.Refused refused -> List.of(Optional.of(refused.refusal()));
+      case NamespaceReply.Removed removed -> removed.removals().stream().map(NamespaceReply.Removal::refusal).toList();
       default -> List.of(Optional.empty());
     };
   }

@@ -3,11 +3,11 @@ package io.flotilla.simulation.scenario.files;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Content;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.NamespaceCommand;
+import io.flotilla.files.namespace.NamespaceQuery;
+import io.flotilla.files.namespace.NamespaceReply;
+import io.flotilla.files.namespace.NamespaceReply.ListedVersion;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
-import io.flotilla.files.namespace.TableReply;
-import io.flotilla.files.namespace.TableReply.ListedVersion;
 import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.PublicAccess;
 import io.flotilla.files.rules.Traits;
@@ -41,8 +41,8 @@ final class VersionLaws {
   }
 
   private void onApplied(LatestNamespace.Applied applied) {
-    boolean isAlarm = applied.command() instanceof TableCommand.Expire;
-    boolean isOfMissingBucket = applied.reply() instanceof TableReply.Refused(var refusal, _)
+    boolean isAlarm = applied.command() instanceof NamespaceCommand.Expire;
+    boolean isOfMissingBucket = applied.reply() instanceof NamespaceReply.Refused(var refusal, _)
         && refusal == Refusal.NO_SUCH_BUCKET;
     if (!isOfMissingBucket && (isAlarm || isAboutObjects(applied.command()))) {
       checkLocks(applied.command());
@@ -60,22 +60,22 @@ final class VersionLaws {
     }
   }
 
-  private static boolean isAboutObjects(TableCommand command) {
+  private static boolean isAboutObjects(NamespaceCommand command) {
     return switch (command) {
-      case TableCommand.Announce _, TableCommand.ReportClock _, TableCommand.Open _, TableCommand.Hold _,
-          TableCommand.Seal _, TableCommand.Join _, TableCommand.CreateBucket _ -> false;
+      case NamespaceCommand.Announce _, NamespaceCommand.ReportClock _, NamespaceCommand.Open _, NamespaceCommand.Hold _,
+          NamespaceCommand.Seal _, NamespaceCommand.Join _, NamespaceCommand.CreateBucket _ -> false;
       default -> true;
     };
   }
 
   /** The model still has the state before the command. */
-  private void checkLocks(TableCommand command) {
-    boolean bypasses = command instanceof TableCommand.DeleteVersions(_, boolean ofDeletion) && ofDeletion;
-    boolean mayShorten = command instanceof TableCommand.Amend(_, _, Amendment.SetRetention(_, boolean ofChange))
+  private void checkLocks(NamespaceCommand command) {
+    boolean bypasses = command instanceof NamespaceCommand.DeleteVersions(_, boolean ofDeletion) && ofDeletion;
+    boolean mayShorten = command instanceof NamespaceCommand.Amend(_, _, Amendment.SetRetention(_, boolean ofChange))
         && ofChange;
     long nowMillis = story.trueMillis();
     model.keys.forEach((key, versions) -> versions.stream().filter(entry -> entry.isLocked(nowMillis, bypasses)).forEach(entry -> {
-      Optional<Traits> stored = lookUp(key, Optional.of(entry.id())).map(TableReply.FoundVersion::traits);
+      Optional<Traits> stored = lookUp(key, Optional.of(entry.id())).map(NamespaceReply.FoundVersion::traits);
       boolean isIntact = stored.isPresent() && (!entry.isRetained(nowMillis, bypasses || mayShorten)
           || VersionChanges.isAtLeast(stored.get().retention(), entry.traits().retention().orElseThrow()));
       check(isIntact, LOCKED_VERSIONS, "after %s, %s of %s has %s", command, entry, key, stored);
@@ -129,9 +129,9 @@ final class VersionLaws {
         entry.equals(model.versionsOf(key).getFirst()), entry.isMarker(),
         entry.content().map(Content::etag).orElse("")))).toList();
     check(listed.equals(expected), EQUAL_VERSIONS, "the namespace has %s instead of %s", listed, expected);
-    if (namespace.ask(new TableQuery.ListObjects(new Listing(Call.BUCKET, "", "/", "",
-        Listing.MAX_ITEMS))) instanceof TableReply.ObjectPage page) {
-      List<String> top = Stream.concat(page.objects().stream().map(TableReply.ListedObject::key),
+    if (namespace.ask(new NamespaceQuery.ListObjects(new Listing(Call.BUCKET, "", "/", "",
+        Listing.MAX_ITEMS))) instanceof NamespaceReply.ObjectPage page) {
+      List<String> top = Stream.concat(page.objects().stream().map(NamespaceReply.ListedObject::key),
           page.commonPrefixes().stream()).sorted().toList();
       List<String> wanted = model.objectsIn("").stream().map(key -> key.replaceFirst("/.*", "/")).distinct().sorted()
           .toList();
@@ -147,7 +147,7 @@ final class VersionLaws {
    * it over.
    */
   private void compareTraits(String key, Entry entry) {
-    Traits stored = lookUp(key, Optional.of(entry.id())).map(TableReply.FoundVersion::traits).orElse(Traits.NONE);
+    Traits stored = lookUp(key, Optional.of(entry.id())).map(NamespaceReply.FoundVersion::traits).orElse(Traits.NONE);
     boolean isRetained = entry.traits().retention().map(least -> VersionChanges.isAtLeast(stored.retention(), least))
         .orElse(stored.retention().isEmpty());
     check(isRetained && stored.equals(entry.traits().withRetention(stored.retention())), EQUAL_VERSIONS,
@@ -160,7 +160,7 @@ final class VersionLaws {
     model.keys.forEach((key, versions) -> {
       Optional<String> allowed = model.object(key).flatMap(Entry::content).map(Content::etag)
           .filter(_ -> isAllowed(policy.map(PublicAccess::keys), key));
-      Optional<TableReply.FoundVersion> read = asStranger(key, Optional.empty());
+      Optional<NamespaceReply.FoundVersion> read = asStranger(key, Optional.empty());
       check(read.map(found -> found.info().etag()).equals(allowed)
           && read.stream().allMatch(found -> found.traits().equals(Traits.NONE)),
           PUBLIC, "under %s, a stranger reads %s as %s", policy, key, read);
@@ -168,7 +168,7 @@ final class VersionLaws {
     });
     for (String prefix : PREFIXES) {
       Listing listing = new Listing(Call.BUCKET, prefix, "", "", 1);
-      boolean isListed = namespace.ask(new TableQuery.AsStranger(new TableQuery.ListObjects(listing))) instanceof TableReply.ObjectPage;
+      boolean isListed = namespace.ask(new NamespaceQuery.AsStranger(new NamespaceQuery.ListObjects(listing))) instanceof NamespaceReply.ObjectPage;
       check(isListed == isAllowed(policy.map(PublicAccess::prefixes), prefix), PUBLIC,
           "under %s, the listing of '%s' is wrong", policy, prefix);
     }
@@ -179,29 +179,29 @@ final class VersionLaws {
         .anyMatch(pattern -> text.matches(Pattern.quote(pattern.text()) + (pattern.isPrefix() ? ".*" : "")));
   }
 
-  private Optional<TableReply.FoundVersion> asStranger(String key, Optional<VersionId> id) {
-    return foundIn(namespace.ask(new TableQuery.AsStranger(new TableQuery.GetVersion(Call.nameOf(key), id))));
+  private Optional<NamespaceReply.FoundVersion> asStranger(String key, Optional<VersionId> id) {
+    return foundIn(namespace.ask(new NamespaceQuery.AsStranger(new NamespaceQuery.GetVersion(Call.nameOf(key), id))));
   }
 
-  private Optional<TableReply.FoundVersion> lookUp(String key, Optional<VersionId> id) {
-    return foundIn(namespace.ask(new TableQuery.GetVersion(Call.nameOf(key), id)));
+  private Optional<NamespaceReply.FoundVersion> lookUp(String key, Optional<VersionId> id) {
+    return foundIn(namespace.ask(new NamespaceQuery.GetVersion(Call.nameOf(key), id)));
   }
 
-  private static Optional<TableReply.FoundVersion> foundIn(TableReply reply) {
-    return reply instanceof TableReply.FoundVersion found ? Optional.of(found) : Optional.empty();
+  private static Optional<NamespaceReply.FoundVersion> foundIn(NamespaceReply reply) {
+    return reply instanceof NamespaceReply.FoundVersion found ? Optional.of(found) : Optional.empty();
   }
 
   /** In small pages, so that most of them begin within a key. */
   private List<ListedVersion> listAll() {
     List<ListedVersion> all = new ArrayList<>();
     Listing first = new Listing(Call.BUCKET, "", "", "", 7);
-    TableQuery query = new TableQuery.ListVersions(first, Optional.empty());
-    while (namespace.ask(query) instanceof TableReply.VersionPage page) {
+    NamespaceQuery query = new NamespaceQuery.ListVersions(first, Optional.empty());
+    while (namespace.ask(query) instanceof NamespaceReply.VersionPage page) {
       all.addAll(page.versions());
       if (page.next().isEmpty() || all.size() > 1_000) {
         break;
       }
-      query = new TableQuery.ListVersions(first.continuedAfter(page.next().get()), Optional.of(all.getLast().id()));
+      query = new NamespaceQuery.ListVersions(first.continuedAfter(page.next().get()), Optional.of(all.getLast().id()));
     }
     return all;
   }

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.scenario.files;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
  */
 final class VersionSwarm {
   private static final int TURNS = 90;
-  private static final List<Class<? extends TableCommand>> DELAYED = List.of(TableCommand.Delete.class,
-      TableCommand.DeleteVersions.class, TableCommand.Amend.class, TableCommand.Configure.class,
-      TableCommand.PutWithTraits.class);
+  private static final List<Class<? extends NamespaceCommand>> DELAYED = List.of(NamespaceCommand.Delete.class,
+      NamespaceCommand.DeleteVersions.class, NamespaceCommand.Amend.class, NamespaceCommand.Configure.class,
+      NamespaceCommand.PutWithTraits.class);
 
   private final World world;
   private final RandomGenerator random;
@@ -75,7 +75,7 @@ final class VersionSwarm {
   }
 
   private void disturb(Node node) {
-    Class<? extends TableCommand> type = story.anyOf(DELAYED);
+    Class<? extends NamespaceCommand> type = story.anyOf(DELAYED);
     switch (random.nextInt(5)) {
       case 0, 1 -> {
         if (story.running().size() > 1) {

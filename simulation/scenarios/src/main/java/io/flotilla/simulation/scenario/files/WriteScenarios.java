@@ -5,9 +5,9 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -70,13 +70,13 @@ final class WriteScenarios {
     FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     Node writer = world.node("n1");
     Piece earlier = story.put(writer, "earlier", 100);
-    story.late.hold(TableCommand.Put.class);
-    story.late.hold(TableCommand.Hold.class);
+    story.late.hold(NamespaceCommand.Put.class);
+    story.late.hold(NamespaceCommand.Hold.class);
     List<History.Entry> puts =
         List.of(story.begin(writer, story.newPut("sealed", 100)), story.begin(world.node("n2"), story.newPut("gone", 100)));
     story.expect(() -> story.laws.chunks().size() == 1 && !story.laws.chunkOf(earlier).isOpen(), "chunks stay open without holds");
-    story.late.release(TableCommand.Hold.class);
-    story.late.release(TableCommand.Put.class);
+    story.late.release(NamespaceCommand.Hold.class);
+    story.late.release(NamespaceCommand.Put.class);
     puts.forEach(put -> story.expectRefusal(put, Refusal.CHUNK_SEALED));
     story.put(writer, "sealed", 100);
     story.end();

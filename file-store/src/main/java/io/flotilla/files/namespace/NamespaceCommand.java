@@ -11,10 +11,10 @@ import java.util.SortedMap;
 import java.util.UUID;
 
 /** The changes of the namespace. Sessions around the namespace apply each only once, but it may arrive late. */
-public sealed interface TableCommand {
+public sealed interface NamespaceCommand {
 
   /** A full namespace still takes these commands, because they free space or keep the stored bytes safe. */
-  sealed interface Reclaiming extends TableCommand {}
+  sealed interface Reclaiming extends NamespaceCommand {}
 
   /** Records a node's chunk port. The first one also gives the namespace its id. */
   record Announce(Announcement node, UUID tableIdIfFirst) implements Reclaiming {}
@@ -24,7 +24,7 @@ public sealed interface TableCommand {
   record ReportClock(String node, long wallMillis, List<String> removed) implements Reclaiming {}
 
   /** Creates an open chunk, with an id that is never used again. */
-  record Open(long seed, List<String> chain) implements TableCommand {}
+  record Open(long seed, List<String> chain) implements NamespaceCommand {}
 
   /** Keeps these chunks open and these pieces live. It skips those that have ended. */
   record Hold(List<Long> chunks, List<Piece> pieces) implements Reclaiming {}
@@ -41,7 +41,7 @@ public sealed interface TableCommand {
    */
   record Expire() implements Reclaiming {}
 
-  record CreateBucket(String bucket, int maxBuckets) implements TableCommand {
+  record CreateBucket(String bucket, int maxBuckets) implements NamespaceCommand {
     public CreateBucket {
       ObjectName.checkBucket(bucket);
     }
@@ -49,11 +49,11 @@ public sealed interface TableCommand {
 
   /** The new bucket has versioning and object lock. */
   @Since(3)
-  record CreateLockBucket(CreateBucket create) implements TableCommand {}
+  record CreateLockBucket(CreateBucket create) implements NamespaceCommand {}
 
   /** Replaces the setting of this kind. */
   @Since(3)
-  record Configure(String bucket, BucketSetting setting) implements TableCommand {}
+  record Configure(String bucket, BucketSetting setting) implements NamespaceCommand {}
 
   @Since(3)
   record Unconfigure(String bucket, BucketSetting.SettingKind kind) implements Reclaiming {}
@@ -61,22 +61,22 @@ public sealed interface TableCommand {
   /** Also aborts the bucket's uploads. */
   record DeleteBucket(String bucket) implements Reclaiming {}
 
-  record Put(ObjectName name, Content content, SortedMap<String, String> headers, Condition condition) implements TableCommand {}
+  record Put(ObjectName name, Content content, SortedMap<String, String> headers, Condition condition) implements NamespaceCommand {}
 
   /** The target shares the pieces of the source, which must still have this version and ETag. */
   record Copy(ObjectName source, long sourceVersion, String sourceEtag, ObjectName target, SortedMap<String, String> headers,
-      Condition condition) implements TableCommand {}
+      Condition condition) implements NamespaceCommand {}
 
   @Since(3)
-  record PutWithTraits(Put put, Traits traits) implements TableCommand {}
+  record PutWithTraits(Put put, Traits traits) implements NamespaceCommand {}
 
   /** With {@code isOfAnyVersion}, the source need not be the current version. */
   @Since(3)
-  record CopyWithTraits(Copy copy, boolean isOfAnyVersion, Traits traits) implements TableCommand {}
+  record CopyWithTraits(Copy copy, boolean isOfAnyVersion, Traits traits) implements NamespaceCommand {}
 
   /** Without an id, it changes the current version. */
   @Since(3)
-  record Amend(ObjectName name, Optional<VersionId> id, Amendment amendment) implements TableCommand {}
+  record Amend(ObjectName name, Optional<VersionId> id, Amendment amendment) implements NamespaceCommand {}
 
   /** In a bucket with versioning, each deletion adds a marker. */
   record Delete(List<Deletion> deletions) implements Reclaiming {}
@@ -90,20 +90,20 @@ public sealed interface TableCommand {
   @Since(3)
   record VersionDeletion(Deletion deletion, Optional<VersionId> id) {}
 
-  record CreateUpload(ObjectName name, SortedMap<String, String> headers, Duration lifetime) implements TableCommand {}
+  record CreateUpload(ObjectName name, SortedMap<String, String> headers, Duration lifetime) implements NamespaceCommand {}
 
   @Since(3)
-  record UploadWithTraits(CreateUpload create, UploadTraits traits) implements TableCommand {}
+  record UploadWithTraits(CreateUpload create, UploadTraits traits) implements NamespaceCommand {}
 
-  record PutPart(ObjectName name, long uploadId, int number, Content content) implements TableCommand {}
+  record PutPart(ObjectName name, long uploadId, int number, Content content) implements NamespaceCommand {}
 
   /** {@code etag} is computed from those of the parts, so it also identifies a repetition. */
   record CompleteUpload(ObjectName name, long uploadId, List<PartTag> parts, String etag, Condition condition, UploadLimits limits)
-      implements TableCommand {}
+      implements NamespaceCommand {}
 
   /** The sender has computed the checksum from those of the parts. */
   @Since(3)
-  record CompleteWithChecksum(CompleteUpload complete, Checksum checksum) implements TableCommand {}
+  record CompleteWithChecksum(CompleteUpload complete, Checksum checksum) implements NamespaceCommand {}
 
   record PartTag(int number, String etag) {}
 
@@ -133,7 +133,7 @@ public sealed interface TableCommand {
    */
   @Since(3)
   record LoadVersions(UUID backup, SavedRecord.SavedBucket bucket, long after, List<SavedRecord.SavedVersion> versions,
-      boolean isLast, long firstIndex, int maxBuckets) implements TableCommand {
+      boolean isLast, long firstIndex, int maxBuckets) implements NamespaceCommand {
     public LoadVersions {
       versions.forEach(saved -> {
         var _ = new ObjectName(bucket.name(), saved.key());
@@ -143,7 +143,7 @@ public sealed interface TableCommand {
 
   /** These pieces have the bytes that the backup's versions know as {@code former}. */
   @Since(3)
-  record LoadPiece(UUID backup, Piece former, List<Piece> pieces) implements TableCommand {}
+  record LoadPiece(UUID backup, Piece former, List<Piece> pieces) implements NamespaceCommand {}
 
   /**
    * Applies the command, unless the namespace knows the outcome of its call.
@@ -151,7 +151,7 @@ public sealed interface TableCommand {
    * @param retention empty if this attempt leaves no outcome
    */
   @Since(3)
-  record Attempted(Attempt attempt, Optional<Retention> retention, TableCommand command) implements TableCommand {
+  record Attempted(Attempt attempt, Optional<Retention> retention, NamespaceCommand command) implements NamespaceCommand {
     public Attempted {
       if (command instanceof Attempted) {
         throw new IllegalArgumentException("a command has at most one attempt");
@@ -165,7 +165,7 @@ public sealed interface TableCommand {
    * @param complianceLimit how far from now the caller may set a retention in the mode COMPLIANCE
    */
   @Since(4)
-  record WithoutAdmin(Duration complianceLimit, TableCommand command) implements TableCommand {
+  record WithoutAdmin(Duration complianceLimit, NamespaceCommand command) implements NamespaceCommand {
     public WithoutAdmin {
       if (command instanceof Attempted || command instanceof WithoutAdmin) {
         throw new IllegalArgumentException("WithoutAdmin must be directly around its command");
@@ -178,7 +178,7 @@ public sealed interface TableCommand {
   record Retention(Duration lifetime, int maxOutcomes) {}
 
   /** With a stamp, the command succeeds at most once, even if its client repeats it through another node. */
-  sealed interface Repeatable extends TableCommand {
+  sealed interface Repeatable extends NamespaceCommand {
     Optional<Stamp> stamp();
   }
 

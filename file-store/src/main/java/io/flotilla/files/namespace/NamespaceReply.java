@@ -12,34 +12,34 @@ import java.util.SortedMap;
 import java.util.UUID;
 
 /** The namespace's answers to commands and queries. */
-public sealed interface TableReply {
-  RecordCodec<TableReply> CODEC = RecordCodec.of(TableReply.class);
+public sealed interface NamespaceReply {
+  RecordCodec<NamespaceReply> CODEC = RecordCodec.of(NamespaceReply.class);
 
-  record Done() implements TableReply {}
+  record Done() implements NamespaceReply {}
 
-  record Refused(Refusal refusal, String message) implements TableReply {}
+  record Refused(Refusal refusal, String message) implements NamespaceReply {}
 
   /** {@code tableId} is empty before the first announcement. */
-  record Nodes(Optional<UUID> tableId, SortedMap<String, Announcement> nodes) implements TableReply {}
+  record Nodes(Optional<UUID> tableId, SortedMap<String, Announcement> nodes) implements NamespaceReply {}
 
   /** The chunk after the command. Empty if it is not in the namespace. */
-  record ChunkState(Optional<Chunk> chunk) implements TableReply {}
+  record ChunkState(Optional<Chunk> chunk) implements NamespaceReply {}
 
   /** {@code sealed} has the chunks that could not be pinned. */
-  record Held(List<Long> sealed) implements TableReply {}
+  record Held(List<Long> sealed) implements NamespaceReply {}
 
   /** Has all chunks after the query's id and up to {@code upToId}. Ids in that range are never given out again. */
-  record ChunkPage(List<Chunk> chunks, long upToId, boolean hasMore) implements TableReply {}
+  record ChunkPage(List<Chunk> chunks, long upToId, boolean hasMore) implements NamespaceReply {}
 
   /** The changes up to the log entry {@code index}. They are empty if the replica does not know them all. */
   @Since(3)
-  record ChangedChunks(long index, Optional<List<ChangedChunk>> changes) implements TableReply {}
+  record ChangedChunks(long index, Optional<List<ChangedChunk>> changes) implements NamespaceReply {}
 
   /** {@code chunk} is empty if it has left the namespace. */
   @Since(3)
   record ChangedChunk(long id, Optional<Chunk> chunk) {}
 
-  record PiecePage(List<Piece> pieces, boolean hasMore) implements TableReply {}
+  record PiecePage(List<Piece> pieces, boolean hasMore) implements NamespaceReply {}
 
   /**
    * The namespace in numbers.
@@ -50,7 +50,7 @@ public sealed interface TableReply {
    * @param byChainSize the number of chunks with this many members
    */
   record Summary(long buckets, long objects, long objectBytes, long uploads, Share all, SortedMap<String, Share> byNode,
-      SortedMap<Integer, Long> byChainSize) implements TableReply {
+      SortedMap<Integer, Long> byChainSize) implements NamespaceReply {
 
     public long shortChains(int chainSize) {
       return byChainSize.headMap(chainSize).values().stream().mapToLong(Long::longValue).sum();
@@ -65,15 +65,15 @@ public sealed interface TableReply {
     }
   }
 
-  record Bucket(String name, long createdMillis) implements TableReply {}
+  record Bucket(String name, long createdMillis) implements NamespaceReply {}
 
-  record BucketList(List<Bucket> buckets) implements TableReply {}
+  record BucketList(List<Bucket> buckets) implements NamespaceReply {}
 
   @Since(3)
-  record Setting(Optional<BucketSetting> setting) implements TableReply {}
+  record Setting(Optional<BucketSetting> setting) implements NamespaceReply {}
 
   /** The reply to a write. */
-  sealed interface Stored extends TableReply {
+  sealed interface Stored extends NamespaceReply {
     ObjectInfo info();
 
     default VersionId id() {
@@ -91,13 +91,13 @@ public sealed interface TableReply {
   record WrittenVersion(ObjectInfo info, VersionId id, Optional<Lifecycle.Expiry> expiry) implements Stored {}
 
   /** {@code offset} is where the record begins. Size and ETag are those of the object just after it. */
-  record Appended(long offset, long sizeBytes, String etag) implements TableReply {}
+  record Appended(long offset, long sizeBytes, String etag) implements NamespaceReply {}
 
   /** {@code objects} is present once the snapshot is complete. */
-  record SnapshotState(long id, Optional<Long> objects) implements TableReply {}
+  record SnapshotState(long id, Optional<Long> objects) implements NamespaceReply {}
 
   /** The reply to deletions. */
-  sealed interface Removed extends TableReply {
+  sealed interface Removed extends NamespaceReply {
     List<Removal> removals();
   }
 
@@ -121,10 +121,10 @@ public sealed interface TableReply {
   }
 
   /** {@code chunks} has only those of the first pieces. */
-  record Found(StoredObject object, List<Chunk> chunks) implements TableReply {}
+  record Found(StoredObject object, List<Chunk> chunks) implements NamespaceReply {}
 
-  /** The reply to {@link TableQuery.GetVersion}. */
-  sealed interface Lookup extends TableReply {}
+  /** The reply to {@link NamespaceQuery.GetVersion}. */
+  sealed interface Lookup extends NamespaceReply {}
 
   /** {@code id} is empty if the bucket has no versioning. */
   @Since(3)
@@ -152,14 +152,14 @@ public sealed interface TableReply {
   record FoundMarker(VersionId id, long modifiedMillis) implements Lookup {}
 
   /** If {@code next} is present, the next page begins after it. */
-  record ObjectPage(List<ListedObject> objects, List<String> commonPrefixes, Optional<String> next) implements TableReply {}
+  record ObjectPage(List<ListedObject> objects, List<String> commonPrefixes, Optional<String> next) implements NamespaceReply {}
 
   record ListedObject(String key, long version, long sizeBytes, long modifiedMillis, String etag) {}
 
   /** {@code next} is the last common prefix, or the key of the last version. */
   @Since(3)
   record VersionPage(List<ListedVersion> versions, List<String> commonPrefixes, Optional<String> next)
-      implements TableReply {}
+      implements NamespaceReply {}
 
   @Since(3)
   record ListedVersion(ListedObject object, VersionId id, boolean isCurrent, boolean isMarker) {
@@ -173,25 +173,25 @@ public sealed interface TableReply {
   }
 
   @Since(3)
-  record FoundUpload(UploadTraits traits) implements TableReply {}
+  record FoundUpload(UploadTraits traits) implements NamespaceReply {}
 
-  record UploadInfo(String key, long id, long createdMillis) implements TableReply {}
+  record UploadInfo(String key, long id, long createdMillis) implements NamespaceReply {}
 
   /** {@code next} is the last common prefix, or the key of the last upload. */
-  record UploadPage(List<UploadInfo> uploads, List<String> commonPrefixes, Optional<String> next) implements TableReply {}
+  record UploadPage(List<UploadInfo> uploads, List<String> commonPrefixes, Optional<String> next) implements NamespaceReply {}
 
-  record PartInfo(int number, long sizeBytes, long modifiedMillis, String etag, Optional<Checksum> checksum) implements TableReply {}
+  record PartInfo(int number, long sizeBytes, long modifiedMillis, String etag, Optional<Checksum> checksum) implements NamespaceReply {}
 
-  record PartPage(List<PartInfo> parts, boolean hasMore) implements TableReply {}
+  record PartPage(List<PartInfo> parts, boolean hasMore) implements NamespaceReply {}
 
   @Since(3)
-  record BackupBegun(long index) implements TableReply {}
+  record BackupBegun(long index) implements NamespaceReply {}
 
   /** It may be empty although there is a next page. */
   @Since(3)
-  record SavedPage(List<SavedRecord> records, Optional<TableQuery.BackupPlace> next) implements TableReply {}
+  record SavedPage(List<SavedRecord> records, Optional<NamespaceQuery.BackupPlace> next) implements NamespaceReply {}
 
   /** The bucket has this many versions of the backup. {@code missing} are some of the pieces that the next ones need. */
   @Since(3)
-  record LoadState(long versions, boolean isDone, List<Piece> missing) implements TableReply {}
+  record LoadState(long versions, boolean isDone, List<Piece> missing) implements NamespaceReply {}
 }
