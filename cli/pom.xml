@@ -21,7 +21,7 @@
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-support</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><scope>runtime</scope></dependency>
     <!-- For the examples, which run with this class path. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -62,7 +62,7 @@ class ArchitectureTest {
       .whereLayer("node").mayOnlyBeAccessedByLayers("cli", "embedded")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded", "node")
       .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "simulation")
-      .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
+      .whereLayer("benchmarks").mayNotBeAccessedByAnyLayer()
       .whereLayer("cli-support").mayOnlyBeAccessedByLayers("cli", "benchmarks")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("node", "http-api", "simulation")

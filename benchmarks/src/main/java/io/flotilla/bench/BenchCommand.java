@@ -5,6 +5,7 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.terminal.Subcommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Spec;
       "With access control, set FLOTILLA_ACCESS_TOKEN to a token that may write the prefix bench-.",
       "With --s3, endpoints and key are found as by 'flotilla files'. The objects stay in the bucket.",
       "Exit status: 0 success, 1 no operation succeeded in a measurement, 2 wrong usage."})
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand implements Callable<Integer>, Subcommand {
   /** The client that sends the operations. */
   enum ClientKind {
     http, java

@@ -1,6 +1,5 @@
 package io.flotilla.cli;
 
-import io.flotilla.bench.BenchCommand;
 import io.flotilla.cli.admin.AccessCommand;
 import io.flotilla.cli.admin.BalanceCommand;
 import io.flotilla.cli.admin.GroupsCommand;
@@ -30,13 +29,16 @@ import io.flotilla.cli.zookeeper.ZkCommand;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
 import io.flotilla.os.StandardStreams;
+import io.flotilla.terminal.Subcommand;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -53,8 +55,7 @@ final class FlotillaCommand {
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
       BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, EtcdCommands.class,
       TablesCommand.class,
-      TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class,
-      SimulateCommand.class,
+      TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, SimulateCommand.class,
       CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 
@@ -67,14 +68,18 @@ final class FlotillaCommand {
 
   /** The whole command line, ready to execute. */
   static CommandLine commandLine() {
-    return commandLineOf(COMMANDS);
+    return commandLineOf(allCommands().toList());
+  }
+
+  /** The search of the class path takes time, so it happens only if the stream gets that far. */
+  private static Stream<Class<?>> allCommands() {
+    return Stream.concat(COMMANDS.stream(), ServiceLoader.load(Subcommand.class).stream().map(ServiceLoader.Provider::type));
   }
 
   /** The command line for these arguments. It has only the command that they name, because picocli is slow to read all. */
   static CommandLine commandLineFor(String... arguments) {
-    List<Class<?>> named = COMMANDS.stream()
-        .filter(command -> arguments.length > 0 && command.getAnnotation(Command.class).name().equals(arguments[0])).toList();
-    return commandLineOf(named.isEmpty() ? COMMANDS : named);
+    return allCommands().filter(command -> arguments.length > 0 && command.getAnnotation(Command.class).name().equals(arguments[0]))
+        .findFirst().map(named -> commandLineOf(List.of(named))).orElseGet(FlotillaCommand::commandLine);
   }
 
   private static CommandLine commandLineOf(List<Class<?>> commands) {
