@@ -15,6 +15,10 @@ final class CounterMachine extends RecordStateMachine<CounterMachine.Count, Coun
 
   record Count(long value, List<UUID> latestIds) {
     static final RecordCodec<Count> CODEC = RecordCodec.of(Count.class);
+
+    boolean isRestorable(UUID backup) {
+      return value == 0 || latestIds.contains(backup);
+    }
   }
 
   /** An encoded case of a sealed interface begins with its name, and so never with the byte that the levels reserve. */
@@ -24,7 +28,10 @@ final class CounterMachine extends RecordStateMachine<CounterMachine.Count, Coun
 
   record Increment(UUID id) implements Command {}
 
-  /** The value after the command. Empty if the command was malformed. */
+  /** Sets a counter that was never incremented. The id is that of the backup. */
+  record Restore(UUID id, long value) implements Command {}
+
+  /** The value after the command. Empty if the command was malformed or refused. */
   record Reply(Optional<Long> value) {
     static final RecordCodec<Reply> CODEC = RecordCodec.of(Reply.class);
   }
@@ -35,11 +42,16 @@ final class CounterMachine extends RecordStateMachine<CounterMachine.Count, Coun
 
   @Override
   protected Outcome<Count, Reply> apply(Count count, Command command) {
-    UUID id = switch (command) {
-      case Increment increment -> increment.id();
+    return switch (command) {
+      case Increment(UUID id) -> change(count, id, count.value() + 1);
+      case Restore(UUID id, long value) ->
+          count.isRestorable(id) ? change(count, id, value) : new Outcome<>(count, new Reply(Optional.empty()));
     };
-    Count next = count.latestIds().contains(id) ? count : new Count(count.value() + 1,
-        Stream.concat(Stream.of(id), count.latestIds().stream()).limit(REMEMBERED).toList());
+  }
+
+  private static Outcome<Count, Reply> change(Count count, UUID id, long value) {
+    Count next = count.latestIds().contains(id) ? count
+        : new Count(value, Stream.concat(Stream.of(id), count.latestIds().stream()).limit(REMEMBERED).toList());
     return new Outcome<>(next, new Reply(Optional.of(next.value())));
   }
 

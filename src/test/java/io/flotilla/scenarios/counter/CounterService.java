@@ -3,9 +3,11 @@ package io.flotilla.scenarios.counter;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,11 @@ final class CounterService implements Service {
     return new TreeSet<>(isOn ? Set.of(GROUP) : Set.of());
   }
 
+  @Override
+  public List<BackupPart> parts() {
+    return node.directory().latest().members().containsKey(GROUP) ? List.of(new CounterPart(this)) : List.of();
+  }
+
   /** Returns the new value, or empty if the outcome is unknown. Then the caller may repeat the call with the same id. */
   CompletionStage<Optional<Long>> increment(UUID id) {
     return send(Kind.COMMAND, CounterMachine.Command.CODEC.encode(new CounterMachine.Increment(id))).thenApply(answer -> {
@@ -55,8 +62,16 @@ final class CounterService implements Service {
 
   /** A linearizable read. Empty if the group does not answer. */
   CompletionStage<Optional<Long>> read() {
-    return send(Kind.QUERY, new byte[0])
-        .thenApply(answer -> answer.map(CounterMachine.Count.CODEC::decodeTrusted).map(CounterMachine.Count::value));
+    return state().thenApply(state -> state.map(CounterMachine.Count::value));
+  }
+
+  CompletionStage<Optional<CounterMachine.Count>> state() {
+    return send(Kind.QUERY, new byte[0]).thenApply(answer -> answer.map(CounterMachine.Count.CODEC::decodeTrusted));
+  }
+
+  /** Its outcome shows in the state. */
+  CompletionStage<?> restore(UUID backup, long value) {
+    return send(Kind.COMMAND, CounterMachine.Command.CODEC.encode(new CounterMachine.Restore(backup, value)));
   }
 
   private CompletionStage<Optional<byte[]>> send(Kind kind, byte[] payload) {

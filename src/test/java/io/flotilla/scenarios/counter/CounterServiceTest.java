@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -156,6 +157,40 @@ class CounterServiceTest {
       node.stop();
       assertThat(node.log()).contains("The counter's port is closed");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("tools")
+  void theUsualCommandsBackItUpAndRestoreIt(@TempDir Path folder) throws Exception {
+    int httpPort = LocalCluster.freePorts(3);
+    String file = folder.resolve("all.gz").toString();
+    try (NodeProcess node = new NodeProcess(folder, "n1", httpPort)) {
+      String config = NodeProcess.listed("initial-nodes", List.of(node))
+          + "flotilla.counter { enabled = on, port = %d }\n".formatted(httpPort + 2);
+      node.start(CounterFrontend.class, "lost", config);
+      node.awaitReady();
+      node.expect("POST", "/v1/counter", "");
+      long value = node.json("POST", "/v1/counter", "").path("value").asLong();
+      assertThat(backup(node, 1, "create", file, "--without", "countre")).contains("'countre': must be");
+      assertThat(backup(node, 0, "create", file + ".less", "--without", "counter")).contains("lacks the part counter");
+      assertThat(backup(node, 0, "create", file)).contains("the part counter").doesNotContain("lacks");
+      assertThat(backup(node, 1, "restore", file)).contains("the counter is in use", "Nothing was changed");
+      node.stop();
+
+      node.start(CounterFrontend.class, "new", config);
+      node.awaitReady();
+      assertThat(backup(node, 0, "restore", file)).contains("Restored", "the part counter");
+      assertThat(node.json("POST", "/v1/counter", "").path("value").asLong()).isEqualTo(value + 1);
+    }
+  }
+
+  /** Returns all output of the command. */
+  private static String backup(NodeProcess node, int status, String... arguments) throws IOException, InterruptedException {
+    Cli.Result result = Cli.run(Path.of("."), Stream.of(new String[] {"backup"}, arguments, new String[] {"--endpoint", node.url()})
+        .flatMap(Stream::of).toArray(String[]::new));
+    assertThat(result.status()).as(result.err()).isEqualTo(status);
+    return result.out() + result.err();
   }
 
   private static String readPort(int port) throws IOException {
