@@ -9,10 +9,10 @@ public final class Restoring {
 
   /**
    * Each step is done for all parts before the next step begins. So a cluster that refuses a check or a staging gets no
-   * part, and clients that wait for a part's {@code finish} find all parts. The parts finish in reverse order.
+   * part, and clients that wait for a part's {@code finish} find all parts. The parts are checked and finished in reverse order.
    */
   public static void run(List<PartLoader> parts) throws IOException, InterruptedException {
-    for (PartLoader part : parts) {
+    for (PartLoader part : parts.reversed()) {
       part.check();
     }
     try {

@@ -5,6 +5,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.access.S3KeyPart;
+import io.flotilla.cluster.machines.MachinePart;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.PartRefusal;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The parts of backups that a node can save and load, and those that its cluster has. */
 public record ClusterParts(Supplier<List<BackupPart>> ofNode, Supplier<? extends Set<String>> groupIds) {
@@ -24,7 +26,14 @@ public record ClusterParts(Supplier<List<BackupPart>> ofNode, Supplier<? extends
   private static final Set<String> NOT_IN_ALL = Set.of(FilePart.NAME, S3KeyPart.NAME);
 
   public static ClusterParts of(NodeContext node) {
-    return new ClusterParts(node::parts, () -> groupIdsIn(node.directory()));
+    return new ClusterParts(() -> withoutClaimedMachines(node.parts()), () -> groupIdsIn(node.directory()));
+  }
+
+  /** Each group of an unknown kind passes for an application's machine, unless its service has a part of its own. */
+  private static List<BackupPart> withoutClaimedMachines(List<BackupPart> parts) {
+    Set<String> claimed = parts.stream().filter(part -> !(part instanceof MachinePart))
+        .flatMap(part -> part.groupIds().stream()).collect(Collectors.toSet());
+    return parts.stream().filter(part -> !(part instanceof MachinePart && claimed.containsAll(part.groupIds()))).toList();
   }
 
   /**
