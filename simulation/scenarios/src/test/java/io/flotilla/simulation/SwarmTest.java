@@ -40,7 +40,7 @@ class SwarmTest {
       "zookeeper", List.of("SWARM11"),
       "etcd", List.of("SWARM20"),
       "clients", List.of("SWARM10"),
-      "tools", List.of("SWARM7", "SWARM8"));
+      "tools", List.of("SWARM7", "SWARM8", "SWARM22"));
   private static final Set<String> WITHOUT_STORE =
       Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20", "SWARM21");
 

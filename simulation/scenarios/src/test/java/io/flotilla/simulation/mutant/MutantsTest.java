@@ -84,6 +84,12 @@ class MutantsTest {
     return mutantsOf("clients");
   }
 
+  @TestFactory
+  @Tag("tools")
+  Stream<DynamicTest> ofTools() throws IOException, InterruptedException {
+    return mutantsOf("tools");
+  }
+
   private static Stream<DynamicTest> mutantsOf(String area) throws IOException, InterruptedException {
     String choice = System.getProperty("mutants");
     List<Mutant> chosen = choice == null ? Mutant.all() : Selection.of(choice, Mutant.all(), Mutant.REPOSITORY);

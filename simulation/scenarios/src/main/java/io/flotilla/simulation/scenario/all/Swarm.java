@@ -17,6 +17,7 @@ import io.flotilla.simulation.scenario.etcd.EtcdScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
+import io.flotilla.simulation.scenario.restore.RestoreSwarm;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
@@ -62,7 +63,7 @@ public final class Swarm {
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(),
-        FileScenarios.versionSwarm());
+        FileScenarios.versionSwarm(), RestoreSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */
