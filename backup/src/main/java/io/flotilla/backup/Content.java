@@ -35,6 +35,10 @@ public final class Content extends FilterInputStream {
     }
   }
 
+  /** The first bytes of a file that age has encrypted. */
+  public static final String AGE_START = "age-encryption.org/";
+
+  private static final String AGE_ARMOR = "-----BEGIN AGE ENCRYPTED FILE-----";
   /** etcd's database has the magic number of bbolt after a page header of 16 bytes. */
   private static final Pattern ETCD_SNAPSHOT = Pattern.compile("(?s).{16}\u00ed\u00da\f\u00ed");
   /** Consul's snapshot is a tar archive that begins with this file. */
@@ -63,6 +67,12 @@ public final class Content extends FilterInputStream {
 
   private static Content ofUnpacked(Peeked file) throws IOException {
     String head = textOf(file.head());
+    if (head.startsWith(AGE_START)) {
+      throw new BadFileException("the file is encrypted; 'flotilla backup' opens it with --key-file, and so does 'age -d'");
+    }
+    if (head.startsWith(AGE_ARMOR)) {
+      throw new BadFileException("the file is encrypted, and in the text form of age; decrypt it with 'age -d' first");
+    }
     if (head.startsWith(CONSUL_SNAPSHOT)) {
       throw new BadFileException(
           "the file is a snapshot of Consul; restore it there, and then use 'flotilla kv import --from consul'");
@@ -93,6 +103,10 @@ public final class Content extends FilterInputStream {
       text.requireUndamaged();
     }
     return new Content(text, kind, marked);
+  }
+
+  public static boolean isEncrypted(byte[] head) {
+    return textOf(head).startsWith(AGE_START);
   }
 
   /** One character for each byte. */

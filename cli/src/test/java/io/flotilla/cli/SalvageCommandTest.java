@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.age.AgeKey;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
@@ -95,6 +96,20 @@ class SalvageCommandTest {
     assertThat(salvage(partial, folder, "--accept-loss")).as(flotilla.err()).isZero();
     assertThat(valuesOf(partial)).hasSize(KEYS - 2).doesNotContainKeys("x/large", "x/small");
     assertThat(flotilla.out()).contains("['x', 'y'): lost");
+  }
+
+  @Test
+  void aKeyOpensTheBaseAndEncryptsTheResult() throws IOException {
+    Path key = Files.writeString(root.resolve("key"), AgeKey.newKeyFile());
+    Path base = root.resolve("base.gz.age");
+    assertThat(salvage(base, folder, "--key-file", key)).as(flotilla.err()).isZero();
+    flipByte(folder.resolve(SNAPSHOT_OF_G3), 100);
+    assertRefused("is encrypted", rescued, folder, "--base", base);
+
+    assertThat(salvage(rescued, folder, "--base", base, "--key-file", key)).as(flotilla.err()).isZero();
+
+    byte[] plain = AgeKey.parse(Files.readString(key)).plainBytesOf(Files.readAllBytes(rescued));
+    assertThat(valuesOf(Files.write(root.resolve("plain.gz"), plain))).hasSize(KEYS);
   }
 
   @Test

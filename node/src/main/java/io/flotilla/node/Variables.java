@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class Variables {
   /** The variables of the launcher, of the command line and of the build. */
   static final Pattern OF_OTHER_PROGRAMS =
-      Pattern.compile("FLOTILLA_(NODE_OPTIONS|ENDPOINT|ACCESS_TOKEN|TOKEN|LEASE|REQUIRE_.*)");
+      Pattern.compile("FLOTILLA_(NODE_OPTIONS|ENDPOINT|ACCESS_TOKEN|BACKUP_KEY_FILE|TOKEN|LEASE|REQUIRE_.*)");
 
   /** For a service named flotilla-http, Kubernetes sets FLOTILLA_HTTP_PORT to such a value. */
   private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://.*");

@@ -1,6 +1,7 @@
 package io.flotilla.backup.create;
 
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.calls.BackupChoice;
 import io.flotilla.backup.calls.PartCalls;
 import io.flotilla.backup.contents.Contents;
@@ -57,10 +58,10 @@ public final class NewBackup {
     return cluster.isPresent() && cluster.get().hasData().containsKey(Parts.FILES);
   }
 
-  public Contents intoFile(Path file) throws IOException {
+  public Contents intoFile(Path file, Encryption encryption) throws IOException {
     Download download = downloadFor(false);
     return download.repeating(() -> {
-      try (NewBackupFile target = NewBackupFile.create(file)) {
+      try (NewBackupFile target = NewBackupFile.create(file, encryption)) {
         Contents verified = download.into(target.out(), _ -> { });
         target.commitVerified();
         return verified;
@@ -68,10 +69,13 @@ public final class NewBackup {
     });
   }
 
-  /** What was written cannot be taken back, so there is only one attempt. */
-  public Contents intoStream(OutputStream out) throws IOException {
+  /** What was written cannot be taken back, so there is only one attempt. Only a whole backup gets the end of an age file. */
+  public Contents intoStream(OutputStream target, Encryption encryption) throws IOException {
     try {
-      return downloadFor(false).into(out, _ -> { });
+      OutputStream out = encryption.writing(target);
+      Contents contents = downloadFor(false).into(out, _ -> { });
+      out.close();
+      return contents;
     } catch (Download.BrokenException broken) {
       throw new CommandFailedException("the backup broke off (%s), so the output is incomplete"
           .formatted(broken.getMessage()), broken);

@@ -3,6 +3,7 @@ package io.flotilla.backup.create;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.work.CommandContext;
@@ -26,17 +27,21 @@ import java.nio.file.Path;
 public final class NewBackupFile implements Closeable {
   private final Path target;
   private final Path temporary;
+  private final Encryption encryption;
   private final FileOutputStream file;
+  private final OutputStream out;
 
-  private NewBackupFile(Path target, Path temporary) throws IOException {
+  private NewBackupFile(Path target, Path temporary, Encryption encryption) throws IOException {
     this.target = target;
     this.temporary = temporary;
+    this.encryption = encryption;
     temporary.toFile().deleteOnExit();
     file = new FileOutputStream(temporary.toFile());
+    out = encryption.writing(newStream());
   }
 
   /** Refuses an existing file, and a folder that is missing or not writable. Call it before any long work. */
-  public static NewBackupFile create(Path target) throws IOException {
+  public static NewBackupFile create(Path target, Encryption encryption) throws IOException {
     if (target.toString().equals("-")) {
       throw new CommandFailedException(
           "a backup must be written to a file, not to '-', because it is read again to verify it");
@@ -49,17 +54,22 @@ public final class NewBackupFile implements Closeable {
       throw new CommandFailedException("cannot write %s: there is no folder %s".formatted(target, folder));
     }
     try {
-      return new NewBackupFile(target, Files.createTempFile(folder, "flotilla-backup-", ".partial")); // has the mode 0600
+      return new NewBackupFile(target, Files.createTempFile(folder, "flotilla-backup-", ".partial"), encryption); // mode 0600
     } catch (FileSystemException refused) {
       throw failure(target, refused);
     }
   }
 
   /**
-   * The stream for the file's bytes. It has no buffer, and need not be closed. A failed write, as on a full disk, throws a
+   * The stream for the file's bytes. It need not be closed. A failed write, as on a full disk, throws a
    * {@link CommandFailedException}. So it differs from a failure of the source, which may be worth a retry.
    */
   public OutputStream out() {
+    return out;
+  }
+
+  /** Closing it leaves the file open. */
+  private OutputStream newStream() {
     return new OutputStream() {
       @Override
       public void write(int value) {
@@ -83,7 +93,8 @@ public final class NewBackupFile implements Closeable {
    * @throws BadFileException the bytes are not a whole backup
    */
   public BackupSummary commit(CommandContext context) throws IOException {
-    try (BackupReader reader = BackupReader.open(new LocalFile(temporary, false).read("verifying", context))) {
+    out.close();
+    try (BackupReader reader = BackupReader.open(new LocalFile(temporary, false, encryption).read("verifying", context))) {
       BackupSummary summary = reader.summary();
       commitVerified();
       return summary;
@@ -93,6 +104,7 @@ public final class NewBackupFile implements Closeable {
   /** The same for bytes that were verified as they were written. */
   void commitVerified() {
     try {
+      out.close();
       file.getChannel().force(true);
       file.close();
       name();

@@ -1,5 +1,7 @@
 package io.flotilla.backup.repository;
 
+import io.flotilla.backup.age.Encryption;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Progress;
@@ -12,25 +14,38 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** A file on this machine's disk. A temporary one is deleted when it is closed. */
-public record LocalFile(Path path, boolean isTemporary) implements Closeable {
+/** A file on this machine's disk, whose streams have the plain bytes. A temporary one is deleted when it is closed. */
+public record LocalFile(Path path, boolean isTemporary, Encryption encryption) implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** Only its owner may read it. */
+  public LocalFile(Path path, boolean isTemporary) {
+    this(path, isTemporary, Encryption.NONE);
+  }
+
+  /** Only its owner may read it. It is also deleted after Ctrl-C. */
   public static LocalFile createIn(Path folder) throws IOException {
     try {
-      return new LocalFile(Files.createTempFile(folder, "flotilla-backup-", ".partial"), true);
+      Path created = Files.createTempFile(folder, "flotilla-backup-", ".partial");
+      created.toFile().deleteOnExit();
+      return new LocalFile(created, true);
     } catch (FileSystemException refused) {
       throw new CommandFailedException("cannot write in %s: %s"
           .formatted(folder, CommandFailedException.describe(refused)), refused);
     }
+  }
+
+  LocalFile with(Encryption other) {
+    return new LocalFile(path, isTemporary, other);
   }
 
   static boolean isNameOfDraft(String name) {
@@ -48,7 +63,7 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
 
   /** The JDK's stream would ignore Ctrl-C. */
   private InputStream read(Progress progress) throws IOException {
-    return new BufferedInputStream(new FilterInputStream(progress.counting(Files.newInputStream(path))) {
+    return new BufferedInputStream(encryption.reading(new FilterInputStream(progress.counting(Files.newInputStream(path))) {
       @Override
       public int read(byte[] target, int from, int length) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
@@ -63,7 +78,7 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
           in.close();
         }
       }
-    }, BUFFER_BYTES);
+    }), BUFFER_BYTES);
   }
 
   /**
@@ -71,7 +86,7 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
    * source.
    */
   public OutputStream write() throws IOException {
-    return new BufferedOutputStream(new FilterOutputStream(Files.newOutputStream(path)) {
+    return new BufferedOutputStream(encryption.writing(new FilterOutputStream(Files.newOutputStream(path)) {
       @Override
       public void write(byte[] bytes, int from, int length) {
         try {
@@ -80,7 +95,23 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
           throw new CommandFailedException("cannot write in %s: %s".formatted(path.getParent(), e.getMessage()), e);
         }
       }
-    }, BUFFER_BYTES);
+    }), BUFFER_BYTES);
+  }
+
+  /** For reads at any position. An encrypted file is decrypted into a private file, which on Unix has no name. */
+  FileChannel openChannel() throws IOException {
+    if (!encryption.isOn()) {
+      return FileChannel.open(path);
+    }
+    FileChannel plain = FileChannel.open(createIn(TemporaryFolder.usual()).path, StandardOpenOption.READ, StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
+    try (InputStream in = read()) {
+      in.transferTo(Channels.newOutputStream(plain));
+      return plain;
+    } catch (IOException failure) {
+      plain.close();
+      throw failure;
+    }
   }
 
   public String sha256() throws IOException {

@@ -25,12 +25,12 @@ final class PackList {
     return out.put(Sha256.of(out.duplicate().flip())).putInt(slices.size()).array();
   }
 
-  /** Empty if the list is damaged, or the pack is gone. */
+  /** Empty if the list is damaged or is that of another pack, or if the pack is gone. */
   static Optional<List<StoredSlice>> read(Storage storage, Pack pack, long packBytes) throws IOException {
     try {
       return packBytes < END_BYTES ? Optional.empty()
           : read(storage, pack, packBytes - END_BYTES, storage.read(pack.name(), packBytes - END_BYTES, END_BYTES));
-    } catch (NoSuchFileException _) {
+    } catch (NoSuchFileException | DamagedException _) {
       return Optional.empty();
     }
   }
@@ -42,7 +42,10 @@ final class PackList {
     }
     int listBytes = count * StoredSlice.BYTES;
     ByteBuffer list = ByteBuffer.wrap(storage.read(pack.name(), listEnd - listBytes, listBytes));
-    return Arrays.equals(Sha256.of(list), Arrays.copyOf(end, Sha256.BYTES))
-        ? Optional.of(Stream.generate(() -> StoredSlice.take(list)).limit(count).toList()) : Optional.empty();
+    if (!Arrays.equals(Sha256.of(list), Arrays.copyOf(end, Sha256.BYTES))) {
+      return Optional.empty();
+    }
+    List<StoredSlice> slices = Stream.generate(() -> StoredSlice.take(list)).limit(count).toList();
+    return slices.getFirst().pack().equals(pack) ? Optional.of(slices) : Optional.empty();
   }
 }

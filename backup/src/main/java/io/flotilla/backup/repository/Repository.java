@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Content;
 import io.flotilla.text.Printable;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
@@ -67,7 +69,7 @@ public record Repository(Storage storage) implements Closeable {
   private Optional<String> cluster() throws IOException {
     JsonNode root;
     try {
-      root = Manifest.JSON.readTree(storage.read(ROOT, 0, MAX_ROOT_BYTES));
+      root = Manifest.JSON.readTree(plainRoot());
     } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (JsonProcessingException _) {
@@ -81,6 +83,21 @@ public record Repository(Storage storage) implements Closeable {
           .formatted(storage, root.path("format").asInt(), FORMAT));
     }
     return Optional.of(root.path("cluster").asText());
+  }
+
+  /** Each command reads this first, so none changes anything with a wrong or missing key. */
+  private byte[] plainRoot() throws IOException {
+    byte[] stored = storage.underlying().read(ROOT, 0, MAX_ROOT_BYTES);
+    if (Content.isEncrypted(stored) != storage.encryption().isOn()) {
+      throw new CommandFailedException(storage + (storage.encryption().isOn()
+          ? " is not encrypted, but a key is given. Leave out --key-file and unset $FLOTILLA_BACKUP_KEY_FILE, or use a new repository"
+          : " is encrypted: name its key with --key-file or $FLOTILLA_BACKUP_KEY_FILE"));
+    }
+    try {
+      return storage.encryption().plainBytesOf(stored);
+    } catch (BadFileException bad) {
+      throw new CommandFailedException("%s: %s: %s".formatted(storage, ROOT, bad.getMessage()), bad);
+    }
   }
 
   /** The oldest first. */
@@ -110,10 +127,18 @@ public record Repository(Storage storage) implements Closeable {
     return packs;
   }
 
-  /** This method and the next two throw a {@link DamagedException} unless the file is as it was written. */
+  /** This method and the next three throw a {@link DamagedException} unless the file is as it was written. */
   public Manifest manifest(String id) throws IOException {
     try (LocalFile file = fetch(Manifest.nameOf(id))) {
-      return Manifest.parse(id, Files.readAllBytes(file.path()));
+      return manifestIn(Files.readAllBytes(file.path()), id);
+    }
+  }
+
+  Manifest manifestIn(byte[] stored, String id) throws IOException {
+    try {
+      return Manifest.parse(id, storage.encryption().plainBytesOf(stored));
+    } catch (BadFileException _) {
+      throw new DamagedException(Manifest.nameOf(id), false);
     }
   }
 
@@ -127,11 +152,19 @@ public record Repository(Storage storage) implements Closeable {
 
   private LocalFile fetch(String name, String sha256) throws IOException {
     LocalFile file = fetch(name);
-    if (!file.sha256().equals(sha256)) {
+    if (!hasSha256(file, sha256)) {
       file.close();
       throw new DamagedException(name, false);
     }
     return file;
+  }
+
+  private static boolean hasSha256(LocalFile file, String sha256) throws IOException {
+    try {
+      return file.sha256().equals(sha256);
+    } catch (BadFileException _) {
+      return false;
+    }
   }
 
   private LocalFile fetch(String name) throws IOException {

@@ -19,7 +19,7 @@ public final class SliceIndex implements Closeable {
 
   SliceIndex(LocalFile file) throws IOException {
     this.file = file;
-    this.channel = FileChannel.open(file.path());
+    this.channel = file.openChannel();
     this.count = Math.toIntExact(channel.size() / StoredSlice.BYTES);
   }
 

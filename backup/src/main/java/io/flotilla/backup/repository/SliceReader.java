@@ -22,11 +22,24 @@ public record SliceReader(Storage storage) {
   public void read(List<StoredSlice> slices, Receiver receiver) throws IOException {
     for (int first = 0; first < slices.size(); ) {
       int end = endOfNeighbours(slices, first);
-      int from = slices.get(first).position();
-      byte[] bytes = readOrNone(slices.get(first).pack(), from, endOf(slices.get(end - 1)) - from);
-      for (; first < end; first++) {
-        receiver.accept(first, checked(slices.get(first), bytes, from));
-      }
+      readTogether(slices, first, end, receiver);
+      first = end;
+    }
+  }
+
+  /** If the bytes cannot be decrypted, it reads each half. Otherwise the damage would cost the good neighbours too. */
+  private void readTogether(List<StoredSlice> slices, int first, int end, Receiver receiver) throws IOException {
+    int from = slices.get(first).position();
+    Optional<byte[]> bytes = read(slices.get(first).pack(), from, endOf(slices.get(end - 1)) - from);
+    if (bytes.isEmpty() && end - first > 1) {
+      int middle = (first + end) >>> 1;
+      readTogether(slices, first, middle, receiver);
+      readTogether(slices, middle, end, receiver);
+      return;
+    }
+    for (int number = first; number < end; number++) {
+      StoredSlice slice = slices.get(number);
+      receiver.accept(number, bytes.flatMap(all -> checked(slice, all, from)));
     }
   }
 
@@ -43,11 +56,14 @@ public record SliceReader(Storage storage) {
     return end;
   }
 
-  private byte[] readOrNone(Pack pack, int from, int length) throws IOException {
+  /** A missing pack has no bytes. */
+  private Optional<byte[]> read(Pack pack, int from, int length) throws IOException {
     try {
-      return storage.read(pack.name(), from, length);
+      return Optional.of(storage.read(pack.name(), from, length));
     } catch (NoSuchFileException _) {
-      return new byte[0];
+      return Optional.of(new byte[0]);
+    } catch (DamagedException _) {
+      return Optional.empty();
     }
   }
 

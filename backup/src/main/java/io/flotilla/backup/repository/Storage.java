@@ -1,5 +1,6 @@
 package io.flotilla.backup.repository;
 
+import io.flotilla.backup.age.Encryption;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,7 +20,10 @@ public interface Storage extends Closeable {
   /** The files and folders in a folder, whose name is empty or ends with a slash. Empty if there is no such folder. */
   List<Item> list(String folder) throws IOException;
 
-  /** Returns fewer bytes only at the file's end. Throws a {@link NoSuchFileException} for a missing file. */
+  /**
+   * Returns fewer bytes only at the file's end. Throws a {@link NoSuchFileException} for a missing file, and a
+   * {@link DamagedException} for bytes that cannot be decrypted.
+   */
   byte[] read(String name, long from, int length) throws IOException;
 
   /** The file on this machine's disk. */
@@ -47,6 +51,15 @@ public interface Storage extends Closeable {
       }
       store(draft, name);
     }
+  }
+
+  /** The files as they are stored. */
+  default Storage underlying() {
+    return this;
+  }
+
+  default Encryption encryption() {
+    return Encryption.NONE;
   }
 
   /** The place, for users. */

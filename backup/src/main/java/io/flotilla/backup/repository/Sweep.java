@@ -65,7 +65,7 @@ public final class Sweep {
 
   /** {@code plan} has been carried out, unless this is a dry run. A dry run cannot know what the store will refuse. */
   public static Result after(Pruning pruning, Pruning.Plan plan, boolean isDryRun) throws IOException, InterruptedException {
-    return pruning.repository().storage() instanceof BucketStorage bucket
+    return pruning.repository().storage().underlying() instanceof BucketStorage bucket
         ? new Sweep(pruning, bucket, plan, isDryRun).run()
         : new Result(plan.freedBytes(), 0, 0, List.of());
   }
@@ -157,7 +157,7 @@ public final class Sweep {
     List<Manifest> backups = new ArrayList<>(plan.kept());
     for (Version version : manifests) {
       try {
-        backups.add(Manifest.parse(Manifest.idOf(version.name()), bucket.bytesOf(version)));
+        backups.add(repository.manifestIn(bucket.bytesOf(version), Manifest.idOf(version.name())));
       } catch (DamagedException _) {
         // Undeleting this version would bring back no part.
       }

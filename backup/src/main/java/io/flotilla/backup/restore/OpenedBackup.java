@@ -52,7 +52,10 @@ public record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) i
     return " Choose another backup, such as with --backup %s. 'backup verify' shows which ones are intact.".formatted(older);
   }
 
-  /** Refuses damage that shows without reading the packs. A restore that has begun cannot change to another backup. */
+  /**
+   * Refuses damage, because a restore that has begun cannot change to another backup. It reads the packs only of an encrypted
+   * repository, whose store is not trusted.
+   */
   void requireFiles(boolean needsAllPacks, CommandContext context) throws IOException {
     Repository repository = packs.orElseThrow().repository;
     Manifest manifest = packs.orElseThrow().manifest;
@@ -63,7 +66,7 @@ public record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) i
           + insteadOf(manifest.id(), repository), damaged);
     }
     Optional<String> fault =
-        needsAllPacks ? new PackCheck(repository, false, context).badPacksOf(manifest).values().stream().findFirst() : Optional.empty();
+        needsAllPacks ? new PackCheck(repository, repository.storage().encryption().isOn(), context).badPacksOf(manifest).values().stream().findFirst() : Optional.empty();
     if (fault.isPresent()) {
       throw new CommandFailedException("%s, so nothing was changed.%s To restore this one without its lost objects, add --accept-loss."
           .formatted(fault.get(), insteadOf(manifest.id(), repository)));

@@ -1,8 +1,8 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
-import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.contents.Contents;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
@@ -12,18 +12,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 
 /** Verifies the file of a backup. */
-public final class BackupFiles {
+final class BackupFiles {
   private BackupFiles() {}
 
   /** Reads the whole file, and shows the progress. A failure names the file, the line and the reason. */
-  public static BackupSummary verify(Path file, PrintWriter err) throws IOException {
-    return verifyContents(file, err).summary();
-  }
-
-  /** The same, with the tally of the files. */
-  static Contents verifyContents(Path file, PrintWriter err) throws IOException {
+  static Contents verify(Path file, Encryption encryption, PrintWriter err) throws IOException {
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err, "verifying", file);
-        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+        BackupReader reader = BackupReader.open(encryption.reading(progress.counting(InputFile.open(file))))) {
       return Contents.read(reader, _ -> { });
     } catch (BadFileException bad) {
       throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);

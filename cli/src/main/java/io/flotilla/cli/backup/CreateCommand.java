@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "  flotilla backup create /mnt/backups/shop/",
       "  flotilla backup create s3://backups/shop --s3-endpoint https://s3.example.com",
       "  flotilla backup create shop.gz",
-      "  flotilla backup create - | age -r \"$RECIPIENT\" > shop.gz.age"})
+      "  flotilla backup create shop.gz.age --key-file shop.key"})
 final class CreateCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
@@ -61,7 +61,7 @@ final class CreateCommand implements Callable<Integer> {
           + "End a new folder with a slash")
   private String place;
 
-  @Option(names = "--with-secrets", description = "also save the S3 keys with their secrets. A backup is not encrypted")
+  @Option(names = "--with-secrets", description = "also save the S3 keys with their secrets. Only a backup with --key-file is encrypted")
   private boolean withSecrets;
 
   @Option(names = "--without", split = ",", paramLabel = "PART", converter = PartName.class,
@@ -107,14 +107,14 @@ final class CreateCommand implements Callable<Integer> {
 
   private Contents intoFile(NewBackup backup) throws IOException {
     Path file = places.fileAt(place);
-    Contents contents = backup.intoFile(file);
+    Contents contents = backup.intoFile(file, places.encryption());
     out().println(json ? contents.toJson() : "%s has %s.".formatted(InputFile.nameOf(file), contents.describe()));
     return contents;
   }
 
   private Contents intoPipe(NewBackup backup) throws IOException {
     try (OutputStream pipe = new FileOutputStream(FileDescriptor.out)) {
-      Contents contents = backup.intoStream(pipe);
+      Contents contents = backup.intoStream(pipe, places.encryption());
       err().println(json ? contents.toJson() : "Wrote %s.".formatted(contents.describe()));
       return contents;
     }
@@ -122,7 +122,7 @@ final class CreateCommand implements Callable<Integer> {
 
   private Contents intoRepository(Repository repository, PartsApi cluster, NewBackup backup)
       throws IOException, InterruptedException {
-    Storage storage = repository.storage();
+    Storage storage = repository.storage().underlying();
     NewBackup.Created created = Interruption.reaching(() -> {
       try (repository) {
         if (storage instanceof FolderStorage(Path root) && isInDataFolder(root)) {

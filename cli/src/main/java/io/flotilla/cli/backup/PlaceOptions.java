@@ -1,7 +1,11 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.age.AgeKey;
+import io.flotilla.backup.age.Encryption;
+import io.flotilla.backup.repository.EncryptedStorage;
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Storage;
 import io.flotilla.cli.files.S3Options;
 import io.flotilla.cli.files.S3Storage;
 import io.flotilla.os.UserPaths;
@@ -15,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -30,6 +35,9 @@ public final class PlaceOptions {
   @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for that store")
   private Path authorities;
 
+  @Mixin
+  private KeyOption key;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -39,9 +47,15 @@ public final class PlaceOptions {
   }
 
   Repository repositoryAt(String place) throws IOException {
-    return new Repository(S3Storage.isMeant(place)
+    Optional<AgeKey> given = key.key();
+    Storage storage = S3Storage.isMeant(place)
         ? S3Storage.open(place, endpoints, trusted(), System.getenv(), spec.commandLine().getErr())
-        : new FolderStorage(fileAt(place)));
+        : new FolderStorage(fileAt(place));
+    return new Repository(given.isPresent() ? new EncryptedStorage(storage, given.get()) : storage);
+  }
+
+  Encryption encryption() throws IOException {
+    return key.encryption();
   }
 
   Path fileAt(String place) {

@@ -151,7 +151,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private int restoreKeys(OpenedBackup backup) throws IOException, InterruptedException {
-    KeyImport.Source source = new KeyImport.Source(backup.file().path(), backup.name());
+    KeyImport.Source source = new KeyImport.Source(backup.file().path(), backup.name(), backup.file().encryption());
     KeyImport work = new KeyImport(new Retries(endpoints.open(), Retries.USUAL_LIMIT, err()), overwrites, json,
         spec.commandLine());
     backup.read().close(); // An import would also take files that are not backups.

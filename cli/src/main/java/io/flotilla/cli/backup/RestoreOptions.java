@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 public final class RestoreOptions {
   /** Their names, and those of the mixin. */
   static final List<String> NAMES =
-      List.of("--backup", "--tokens", "--without", "--accept-loss", "--s3-endpoint", "--s3-cacert");
+      List.of("--backup", "--tokens", "--without", "--accept-loss", "--s3-endpoint", "--s3-cacert", "--key-file");
 
   @Mixin
   private PlaceOptions places;
@@ -48,7 +48,7 @@ public final class RestoreOptions {
       throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
     }
     InputFile.open(file).close();
-    return new OpenedBackup(InputFile.nameOf(file), new LocalFile(file, false), Optional.empty());
+    return new OpenedBackup(InputFile.nameOf(file), new LocalFile(file, false, places.encryption()), Optional.empty());
   }
 
   VerifiedBackup.Options chosen() {

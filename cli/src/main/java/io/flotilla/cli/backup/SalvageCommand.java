@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,6 +53,9 @@ final class SalvageCommand implements Callable<Integer> {
   @Option(names = "--accept-loss", description = "write the backup even if ranges of keys are lost, incomplete or outdated")
   private boolean acceptsLoss;
 
+  @Mixin
+  private KeyOption key;
+
   @Override
   public Integer call() throws IOException {
     try {
@@ -70,7 +74,7 @@ final class SalvageCommand implements Callable<Integer> {
     if (base.isPresent() && !InputFile.isStandardInput(base.get()) && Files.notExists(base.get())) {
       throw new CommandFailedException(InputFile.nameOf(base.get()) + " does not exist");
     }
-    try (NewBackupFile file = NewBackupFile.create(target);
+    try (NewBackupFile file = NewBackupFile.create(target, key.encryption());
         Spool spool = new Spool(target.toAbsolutePath().getParent());
         Folders folders = Folders.open(paths, err::println)) {
       Rescue rescue = new Rescue(folders, spool, err::println);
@@ -88,7 +92,8 @@ final class SalvageCommand implements Callable<Integer> {
       BackupSummary summary = file.commit(new TerminalContext(err));
       rescue.describe().forEach(out::println);
       out.printf("%nWrote %s: %s.%n", target, Summaries.describe(summary));
-      out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + quoted(target));
+      out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + quoted(target)
+          + (key.encryption().isOn() ? " --key-file KEY" : ""));
     }
   }
 
@@ -111,9 +116,9 @@ final class SalvageCommand implements Callable<Integer> {
     return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
   }
 
-  private static void addBase(Rescue rescue, Path file, PrintWriter err) throws IOException {
+  private void addBase(Rescue rescue, Path file, PrintWriter err) throws IOException {
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err, "reading the base", file);
-        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+        BackupReader reader = BackupReader.open(key.encryption().reading(progress.counting(InputFile.open(file))))) {
       rescue.addBase(InputFile.nameOf(file), reader);
     } catch (BadFileException bad) {
       throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);

@@ -53,7 +53,7 @@ final class VerifyCommand implements Callable<Integer> {
       }
     }
     Path file = places.fileAt(place);
-    Contents contents = BackupFiles.verifyContents(file, err);
+    Contents contents = BackupFiles.verify(file, places.encryption(), err);
     out.println(json ? contents.toJson() : "%s is intact: %s.".formatted(InputFile.nameOf(file), contents.describe()));
     Parts.sayWhatIsLacking(contents.summary().header(), new TerminalContext(err));
     return 0;

@@ -1,5 +1,6 @@
 package io.flotilla.cli.transfer;
 
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.Retries;
@@ -52,7 +53,7 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, spec.commandLine().getErr());
     return new KeyImport(nodes, overwrites, json, spec.commandLine())
-        .run(new KeyImport.Source(file, InputFile.nameOf(file)), origin,
+        .run(new KeyImport.Source(file, InputFile.nameOf(file), Encryption.NONE), origin,
             new KeyImport.Choice(prefix, Optional.ofNullable(toPrefix), false));
   }
 }

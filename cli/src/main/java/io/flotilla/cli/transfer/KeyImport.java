@@ -5,6 +5,7 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
@@ -34,7 +35,7 @@ import picocli.CommandLine.ParameterException;
 /** Writes keys of a file into a cluster that may be in use, and reports the result. Each method returns the exit status. */
 public record KeyImport(Retries nodes, boolean overwrites, boolean json, CommandLine command) {
   /** {@code name} is for messages. */
-  public record Source(Path file, String name) {}
+  public record Source(Path file, String name, Encryption encryption) {}
 
   /** With {@code isTable}, the key that equals the prefix is a table's definition. */
   record Choice(String prefix, Optional<String> toPrefix, boolean isTable) {}
@@ -97,7 +98,7 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
       }
     });
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", source.file)) {
-      Formats.read(progress.counting(InputFile.open(source.file)), origin, selection);
+      Formats.read(source.encryption.reading(progress.counting(InputFile.open(source.file))), origin, selection);
     }
     if (choice.isTable) {
       spool.add(definition.stream().filter(KeyImport::isActiveTable).findFirst().orElseThrow(() -> new BadFileException(

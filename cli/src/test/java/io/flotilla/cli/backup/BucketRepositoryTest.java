@@ -3,7 +3,9 @@ package io.flotilla.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.age.AgeKey;
 import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.repository.EncryptedStorage;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Pruning;
 import io.flotilla.backup.repository.Repository;
@@ -84,6 +86,22 @@ class BucketRepositoryTest {
     assertThat(result.freedBytes()).as("with the old versions of a few marks").isBetween(freed, freed + 300);
     assertThat(store.bucket.keysOfVersions()).noneMatch(key -> key.contains(old.id()));
     assertThat(repository.ids()).containsExactly(last.id());
+    assertIntact();
+    assertRestores(last);
+  }
+
+  @Test
+  void anEncryptedRepositoryIsSweptAndRestoredToo() throws Exception {
+    open(Habit.RETENTION);
+    repository = new Repository(new EncryptedStorage(repository.storage(), AgeKey.parse(AgeKey.newKeyFile())));
+    Manifest old = backUp();
+    Manifest last = backUp();
+    assertThat(prune(1).freedBytes()).isZero();
+    store.bucket.passDay();
+
+    assertThat(prune(1).freedBytes()).isGreaterThan(old.writtenBytes());
+
+    assertThat(store.bucket.keysOfVersions()).noneMatch(key -> key.contains(old.id()));
     assertIntact();
     assertRestores(last);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.contents.Summaries;
 import io.flotilla.backup.create.NewBackupFile;
 import io.flotilla.cluster.access.AccessList;
@@ -34,7 +35,7 @@ class NewBackupFileTest {
   @Test
   void theFileIsPrivateAndGetsItsNameOnlyWhenItIsCommitted() throws IOException {
     Path target = folder.resolve("my shop.gz");
-    try (NewBackupFile file = NewBackupFile.create(target)) {
+    try (NewBackupFile file = create(target)) {
       writeBackup(file, true);
       assertThat(target).doesNotExist();
       assertThat(Files.getPosixFilePermissions(files().getFirst())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -43,12 +44,12 @@ class NewBackupFileTest {
     }
 
     assertThat(files()).containsExactly(target);
-    assertThat(BackupFiles.verify(target, err).keys()).isOne();
+    assertThat(BackupFiles.verify(target, Encryption.NONE, err).summary().keys()).isOne();
   }
 
   @Test
   void aCutOffFileIsRemoved() throws IOException {
-    try (NewBackupFile file = NewBackupFile.create(folder.resolve("shop.gz"))) {
+    try (NewBackupFile file = create(folder.resolve("shop.gz"))) {
       writeBackup(file, false);
 
       assertThatThrownBy(() -> file.commit(_ -> { })).isInstanceOf(BadFileException.class).hasMessageContaining("cut off");
@@ -59,7 +60,7 @@ class NewBackupFileTest {
   @Test
   void aFileThatAppearsMeanwhileIsKept() throws IOException {
     Path target = folder.resolve("shop.gz");
-    try (NewBackupFile file = NewBackupFile.create(target)) {
+    try (NewBackupFile file = create(target)) {
       writeBackup(file, true);
       Files.writeString(target, "other");
 
@@ -73,12 +74,12 @@ class NewBackupFileTest {
   void aTargetThatCannotBeUsedIsRefusedAtOnce() throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("nowhere"));
 
-    assertThatThrownBy(() -> NewBackupFile.create(link)).hasMessageContaining("exists already");
-    assertThatThrownBy(() -> NewBackupFile.create(folder))
+    assertThatThrownBy(() -> create(link)).hasMessageContaining("exists already");
+    assertThatThrownBy(() -> create(folder))
         .hasMessageEndingWith("is a folder: must be the name of a new file");
-    assertThatThrownBy(() -> NewBackupFile.create(folder.resolve("a/b.gz")))
+    assertThatThrownBy(() -> create(folder.resolve("a/b.gz")))
         .hasMessageEndingWith("no folder " + folder.resolve("a"));
-    assertThatThrownBy(() -> NewBackupFile.create(Path.of("-"))).hasMessageStartingWith("a backup must be written to a file");
+    assertThatThrownBy(() -> create(Path.of("-"))).hasMessageStartingWith("a backup must be written to a file");
     assertThat(files()).containsExactly(link);
   }
 
@@ -86,9 +87,13 @@ class NewBackupFileTest {
   void verifyNamesTheFileThatItRefuses() throws IOException {
     Path empty = Files.createFile(folder.resolve("empty"));
 
-    assertThatThrownBy(() -> BackupFiles.verify(empty, err)).hasMessage(empty + ": line 1: not a backup, but an empty file");
-    assertThatThrownBy(() -> BackupFiles.verify(folder, err)).hasMessage(folder + " is a folder: must be a file");
-    assertThatThrownBy(() -> BackupFiles.verify(folder.resolve("x"), err)).hasMessageEndingWith("x does not exist");
+    assertThatThrownBy(() -> BackupFiles.verify(empty, Encryption.NONE, err)).hasMessage(empty + ": line 1: not a backup, but an empty file");
+    assertThatThrownBy(() -> BackupFiles.verify(folder, Encryption.NONE, err)).hasMessage(folder + " is a folder: must be a file");
+    assertThatThrownBy(() -> BackupFiles.verify(folder.resolve("x"), Encryption.NONE, err)).hasMessageEndingWith("x does not exist");
+  }
+
+  private static NewBackupFile create(Path target) throws IOException {
+    return NewBackupFile.create(target, Encryption.NONE);
   }
 
   private static void writeBackup(NewBackupFile file, boolean finishes) throws IOException {

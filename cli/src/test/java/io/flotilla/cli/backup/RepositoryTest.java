@@ -18,6 +18,7 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
@@ -243,6 +244,14 @@ class RepositoryTest {
     assertThat(cli.out()).contains("s3://b/o003 with packs/", "s3://b/o020 ", "s3://b/o029 ", "000000.pack is damaged",
         "000002.pack is missing", "That costs 11 objects").doesNotContain("o002", "o004", "o019");
     assertThat(copiedByBackup()).as("the next backup does not use a missing pack").isEqualTo(10);
+  }
+
+  @Test
+  void verifyNoticesAPackThatIsACopyOfAnother() throws Exception {
+    node.backUp(storage);
+    Files.copy(packs().get(0), packs().get(1), StandardCopyOption.REPLACE_EXISTING);
+    assertThat(verify()).isEqualTo(1);
+    assertThat(cli.out()).contains("000001.pack is damaged", "That costs 10 objects");
   }
 
   @Test

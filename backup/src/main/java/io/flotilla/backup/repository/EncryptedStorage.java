@@ -1,0 +1,90 @@
+package io.flotilla.backup.repository;
+
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.age.AgeKey;
+import io.flotilla.backup.age.AgeRanges;
+import io.flotilla.backup.age.Encryption;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps each file of another storage as one age file. Drafts are encrypted as they are written, so no plain byte reaches the
+ * storage's disk. Sizes and positions are those of the plain bytes.
+ */
+public final class EncryptedStorage implements Storage {
+  private final Storage stored;
+  private final AgeKey key;
+  /** By the names of packs, which never change. It saves a request and a key exchange for each read. */
+  private final Map<String, AgeRanges> opened = new ConcurrentHashMap<>();
+
+  public EncryptedStorage(Storage stored, AgeKey key) {
+    this.stored = stored;
+    this.key = key;
+  }
+
+  @Override
+  public Storage underlying() {
+    return stored;
+  }
+
+  @Override
+  public Encryption encryption() {
+    return key;
+  }
+
+  @Override
+  public List<Item> list(String folder) throws IOException {
+    return stored.list(folder).stream()
+        .map(item -> new Item(item.name(), AgeRanges.plainSizeOf(item.sizeBytes()), item.modified())).toList();
+  }
+
+  @Override
+  public byte[] read(String name, long from, int length) throws IOException {
+    try {
+      if (!opened.containsKey(name)) {
+        opened.put(name, key.rangesOf(stored.read(name, 0, AgeRanges.HEADER_BYTES)));
+      }
+      return opened.get(name).read((start, bytes) -> stored.read(name, start, bytes), from, length);
+    } catch (BadFileException _) {
+      throw new DamagedException(name, false);
+    }
+  }
+
+  @Override
+  public LocalFile fetch(String name) throws IOException {
+    return stored.fetch(name).with(key);
+  }
+
+  @Override
+  public LocalFile newDraft() throws IOException {
+    return stored.newDraft().with(key);
+  }
+
+  @Override
+  public void store(LocalFile draft, String name) throws IOException {
+    stored.store(draft, name);
+  }
+
+  @Override
+  public void sync(Collection<String> names) throws IOException {
+    stored.sync(names);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    stored.delete(name);
+  }
+
+  @Override
+  public void close() throws IOException {
+    stored.close();
+  }
+
+  @Override
+  public String toString() {
+    return stored.toString();
+  }
+}
