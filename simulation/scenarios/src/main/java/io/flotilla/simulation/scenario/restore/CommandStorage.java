@@ -39,6 +39,7 @@ record CommandStorage(FolderStorage real, SimulatedCommand command, Map<String, 
       command.step();
       real.store(draft, name);
       times.put(name, command.now());
+      command.reached(name.substring(name.lastIndexOf('.')), name);
     }
   }
 

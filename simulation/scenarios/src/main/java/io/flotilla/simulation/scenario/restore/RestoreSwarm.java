@@ -29,11 +29,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -103,9 +106,9 @@ public final class RestoreSwarm {
     new Shelves(source).all().forEach(shelf -> ledgers.add(new Ledger(source, shelf)));
     ledgers.forEach(Ledger::fill);
     List<CompletableFuture<Void>> writers = ledgers.stream().map(this::keepWriting).toList();
-    backUp(source, 0);
+    backUp(source, () -> new SimulatedCommand(source, Integer.MAX_VALUE, _ -> false));
     source.disturb(CHAOS);
-    backUp(source, random.nextInt(KILLS));
+    backUp(source, commandsFor(source, 45));
     isWriting = false;
     writers.forEach(world.kernel()::await);
     source.awaitCalm();
@@ -132,14 +135,14 @@ public final class RestoreSwarm {
   }
 
   /** Repeats the command until the repository has one more backup. A command may fail while nodes do. */
-  private void backUp(FullCluster source, int kills) throws IOException {
+  private void backUp(FullCluster source, Supplier<SimulatedCommand> commands) throws IOException {
     Repository repository = new Repository(folder);
     int before = repository.ids().size();
     long untilNanos = world.nowNanos() + FullCluster.LIMIT.toNanos();
-    for (int attempt = 0; repository.ids().size() == before; attempt++) {
+    while (repository.ids().size() == before) {
       require(world.nowNanos() < untilNanos, FullCluster.PROGRESS, "no backup succeeds");
       List<Integer> steps = ledgers.stream().map(Ledger::doneSteps).toList();
-      run(source, attempt < kills ? random.nextInt(45) : Integer.MAX_VALUE, (command, own) -> {
+      run(commands.get(), (command, own) -> {
         NewBackup backup = new NewBackup(new SimulatedPartCalls(source, command), new NewBackup.Options(Set.of(), false, true), command);
         backup.announce(backup.intoRepository(own, false, PACK_BYTES, _ -> { }).contents());
       }).ifPresent(failure -> {
@@ -172,17 +175,26 @@ public final class RestoreSwarm {
       check(target);
     });
     target.disturb(CHAOS.multipliedBy(2));
-    for (int kills = random.nextInt(KILLS + 1); kills > 0; kills--) {
-      restoreOnce(target, random.nextInt(80));
+    Supplier<SimulatedCommand> commands = commandsFor(target, 100);
+    while (!restoreOnce(target, commands.get())) {
+      world.line("repeat the restore");
     }
-    restoreOnce(target, Integer.MAX_VALUE);
     target.awaitCalm();
     require(world.kernel().until(checked::isDone, FullCluster.LIMIT), REPEATABLE, "the cluster stays closed");
     new Shelves(target).all().forEach(shelf -> target.untilDone(node -> shelf.put().send(node, "new", "text")));
   }
 
-  private void restoreOnce(FullCluster target, int stepsToLive) throws IOException {
-    Optional<String> failure = run(target, stepsToLive, (command, repository) -> {
+  /** The first ones die at a random step. Each milestone may end one more. */
+  private Supplier<SimulatedCommand> commandsFor(FullCluster cluster, int usualSteps) {
+    Iterator<Integer> lives = random.ints(random.nextInt(KILLS), 0, usualSteps).iterator();
+    Set<String> reached = new HashSet<>();
+    return () -> new SimulatedCommand(cluster, lives.hasNext() ? lives.next() : Integer.MAX_VALUE,
+        milestone -> reached.add(milestone) && random.nextBoolean());
+  }
+
+  /** Returns false if the command was killed. */
+  private boolean restoreOnce(FullCluster target, SimulatedCommand process) throws IOException {
+    Optional<String> failure = run(process, (command, repository) -> {
       ClusterCalls calls = new ClusterCalls(new SimulatedKeyCalls(target, command), new SimulatedPartCalls(target, command),
           new SimulatedTreeCalls(command), new SimulatedEtcdCalls(command));
       try (OpenedBackup backup = OpenedBackup.of(repository, Optional.empty())) {
@@ -190,6 +202,7 @@ public final class RestoreSwarm {
       }
     });
     require(failure.orElse(Restores.ALREADY_DONE).equals(Restores.ALREADY_DONE), REPEATABLE, "the restore is refused: %s", failure);
+    return process.isAlive();
   }
 
   private void check(FullCluster target) {
@@ -200,8 +213,7 @@ public final class RestoreSwarm {
   }
 
   /** Returns the command's message if it has failed by itself. */
-  private Optional<String> run(FullCluster cluster, int stepsToLive, Work work) throws IOException {
-    SimulatedCommand command = new SimulatedCommand(cluster, stepsToLive);
+  private Optional<String> run(SimulatedCommand command, Work work) throws IOException {
     try {
       work.run(command, new Repository(new CommandStorage(folder, command, fileTimes)));
     } catch (SimulatedCommand.Killed _) {

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The process of one command. It has one thread, is sometimes slow, and may be killed before or after any call or write. */
@@ -26,13 +27,16 @@ final class SimulatedCommand implements CommandContext {
     }
   }
 
-  private static final int LONGEST_PAUSE_MILLIS = 200;
+  private static final int LONGEST_PAUSE_MILLIS = 120;
 
   private final FullCluster cluster;
   private final RandomGenerator random;
+  private final Predicate<String> isFatal;
   private int stepsToLive;
 
-  SimulatedCommand(FullCluster cluster, int stepsToLive) {
+  /** It is killed after so many steps, or after a milestone that passes the test. */
+  SimulatedCommand(FullCluster cluster, int stepsToLive, Predicate<String> isFatal) {
+    this.isFatal = isFatal;
     this.cluster = cluster;
     this.stepsToLive = stepsToLive;
     random = cluster.world.newRandom();
@@ -45,6 +49,15 @@ final class SimulatedCommand implements CommandContext {
     if (random.nextBoolean()) {
       cluster.world.advance(Duration.ofMillis(random.nextInt(LONGEST_PAUSE_MILLIS)));
     }
+  }
+
+  /** Notes that a lasting change is done. Random steps would rarely hit the short time between two of them. */
+  <T> T reached(String milestone, T result) {
+    if (isFatal.test(milestone)) {
+      stepsToLive = 0;
+      step();
+    }
+    return result;
   }
 
   boolean isAlive() {

@@ -33,7 +33,7 @@ record SimulatedEtcdCalls(SimulatedCommand command) implements EtcdCalls {
 
   @Override
   public long finish(long attempt, long items, long revision) {
-    return send(new EtcdCommand.FinishImport(attempt, items, revision)).revision();
+    return command.reached("open etcd", send(new EtcdCommand.FinishImport(attempt, items, revision)).revision());
   }
 
   @Override

@@ -26,7 +26,7 @@ record SimulatedKeyCalls(FullCluster home, SimulatedCommand command) implements 
 
   @Override
   public Restores.Begun begin(Outline backup) {
-    return call(restores -> restores.begin(backup, home.now()));
+    return command.reached("closed keys", call(restores -> restores.begin(backup, home.now())));
   }
 
   @Override
@@ -38,7 +38,7 @@ record SimulatedKeyCalls(FullCluster home, SimulatedCommand command) implements 
   @Override
   public void load(long id, byte[] keyLines) throws IOException {
     List<SavedKey> keys = KeyLines.read(keyLines);
-    call(restores -> restores.load(id, keys));
+    command.reached("loaded keys", call(restores -> restores.load(id, keys)));
   }
 
   @Override
@@ -59,7 +59,7 @@ record SimulatedKeyCalls(FullCluster home, SimulatedCommand command) implements 
 
   @Override
   public long finish(long id, long keys) {
-    return call(restores -> restores.finish(id, keys));
+    return command.reached("open keys", call(restores -> restores.finish(id, keys)));
   }
 
   private <T> T call(Function<Restores, CompletionStage<Answer<T>>> step) {

@@ -127,6 +127,7 @@ record SimulatedPartCalls(FullCluster home, SimulatedCommand command) implements
   public Loaded load(String part, String backup, long after, List<byte[]> records, boolean isLast) {
     BackupPart.Loaded loaded = command.call(node -> ClusterParts.of(node.context()).named(part)
         .load(new BackupPart.Load(uuidOf(backup), after, records, isLast, ShardAdmin.unusedRevision(home.now()))));
+    command.reached(part + (loaded.isDone() ? " loaded" : " begun"), loaded);
     return new Loaded(loaded.records(), loaded.isDone(),
         loaded.missing().stream().flatMap(piece -> PieceLists.read(piece).stream()).toList());
   }

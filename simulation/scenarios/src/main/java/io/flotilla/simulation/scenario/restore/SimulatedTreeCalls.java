@@ -44,7 +44,7 @@ record SimulatedTreeCalls(SimulatedCommand command) implements TreeCalls {
 
   @Override
   public long finish(long attempt, Tally sent, long zxid) {
-    return call(imports -> imports.finish(attempt, sent, zxid)).zxid();
+    return command.reached("open tree", call(imports -> imports.finish(attempt, sent, zxid)).zxid());
   }
 
   @Override
