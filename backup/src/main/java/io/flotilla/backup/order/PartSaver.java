@@ -38,7 +38,11 @@ public interface PartSaver {
   /** Keeps the moment readable. It is called for each page of the parts that come earlier in the file. */
   default void renew() {}
 
-  /** Frees what the service keeps for the backup. It may be called from any thread, also after a failed {@link #begin}. */
+  /**
+   * Frees what the service keeps for the backup. It may be called from any thread, also after a failed {@link #begin}.
+   *
+   * @return completed once the part lets another backup begin
+   */
   default CompletionStage<?> end() {
     return completedFuture(null);
   }

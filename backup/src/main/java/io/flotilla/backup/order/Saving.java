@@ -72,8 +72,7 @@ public final class Saving {
       if (failure.isEmpty()) {
         return beginFrom(number + 1, parts);
       }
-      Background.watch("The end of a backup", parts.get(number).end()); // Its group may not answer.
-      return allOf(parts.subList(0, number).stream().map(PartSaver::end)).thenCompose(_ -> failedFuture(failure.get()));
+      return allOf(parts.subList(0, number + 1).stream().map(PartSaver::end)).thenCompose(_ -> failedFuture(failure.get()));
     });
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -17,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class EncryptedStorage implements Storage {
   private final Storage stored;
   private final AgeKey key;
-  /** By the names of packs, which never change. It saves a request and a key exchange for each read. */
-  private final Map<String, AgeRanges> opened = new ConcurrentHashMap<>();
+  /** By the names of packs, which never change. It saves a request and a key exchange for each read. Empty if the header is damaged. */
+  private final Map<String, Optional<AgeRanges>> opened = new ConcurrentHashMap<>();
 
   public EncryptedStorage(Storage stored, AgeKey key) {
     this.stored = stored;
@@ -43,13 +44,22 @@ public final class EncryptedStorage implements Storage {
 
   @Override
   public byte[] read(String name, long from, int length) throws IOException {
+    if (!opened.containsKey(name)) {
+      opened.put(name, open(name));
+    }
+    AgeRanges ranges = opened.get(name).orElseThrow(() -> new DamagedException(name, false));
     try {
-      if (!opened.containsKey(name)) {
-        opened.put(name, key.rangesOf(stored.read(name, 0, AgeRanges.HEADER_BYTES)));
-      }
-      return opened.get(name).read((start, bytes) -> stored.read(name, start, bytes), from, length);
+      return ranges.read((start, bytes) -> stored.read(name, start, bytes), from, length);
     } catch (BadFileException _) {
       throw new DamagedException(name, false);
+    }
+  }
+
+  private Optional<AgeRanges> open(String name) throws IOException {
+    try {
+      return Optional.of(key.rangesOf(stored.read(name, 0, AgeRanges.HEADER_BYTES)));
+    } catch (BadFileException _) {
+      return Optional.empty();
     }
   }
 

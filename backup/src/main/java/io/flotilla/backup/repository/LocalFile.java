@@ -103,14 +103,16 @@ public record LocalFile(Path path, boolean isTemporary, Encryption encryption) i
     if (!encryption.isOn()) {
       return FileChannel.open(path);
     }
-    FileChannel plain = FileChannel.open(createIn(TemporaryFolder.usual()).path, StandardOpenOption.READ, StandardOpenOption.WRITE,
-        StandardOpenOption.DELETE_ON_CLOSE);
+    Path folder = TemporaryFolder.usual();
+    FileChannel plain =
+        FileChannel.open(createIn(folder).path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     try (InputStream in = read()) {
       in.transferTo(Channels.newOutputStream(plain));
       return plain;
     } catch (IOException failure) {
       plain.close();
-      throw failure;
+      throw failure instanceof InterruptedIOException ? failure
+          : new IOException("cannot decrypt %s into %s: %s".formatted(path, folder, failure.getMessage()), failure);
     }
   }
 

@@ -76,7 +76,7 @@ public record Repository(Storage storage) implements Closeable {
       root = Manifest.JSON.createObjectNode();
     }
     if (!root.path("flotilla").asText().equals("repository")) {
-      throw new CommandFailedException("%s: %s is damaged, or is of another program".formatted(storage, ROOT));
+      throw damagedRoot();
     }
     if (root.path("format").asInt() != FORMAT) {
       throw new CommandFailedException("%s has format %d, but this version reads only format %d; use a newer version of Flotilla"
@@ -88,16 +88,23 @@ public record Repository(Storage storage) implements Closeable {
   /** Each command reads this first, so none changes anything with a wrong or missing key. */
   private byte[] plainRoot() throws IOException {
     byte[] stored = storage.underlying().read(ROOT, 0, MAX_ROOT_BYTES);
-    if (Content.isEncrypted(stored) != storage.encryption().isOn()) {
-      throw new CommandFailedException(storage + (storage.encryption().isOn()
-          ? " is not encrypted, but a key is given. Leave out --key-file and unset $FLOTILLA_BACKUP_KEY_FILE, or use a new repository"
-          : " is encrypted: name its key with --key-file or $FLOTILLA_BACKUP_KEY_FILE"));
+    boolean hasKey = storage.encryption().isOn();
+    if (!hasKey && Content.isEncrypted(stored)) {
+      throw new CommandFailedException(storage + " is encrypted: name its key with --key-file or $FLOTILLA_BACKUP_KEY_FILE");
+    }
+    if (hasKey && !Content.isEncrypted(stored)) {
+      throw stored.length == 0 || stored[0] != '{' ? damagedRoot() : new CommandFailedException(storage + " is not encrypted, "
+          + "but a key is given. Leave out --key-file and unset $FLOTILLA_BACKUP_KEY_FILE, or use a new repository");
     }
     try {
       return storage.encryption().plainBytesOf(stored);
     } catch (BadFileException bad) {
       throw new CommandFailedException("%s: %s: %s".formatted(storage, ROOT, bad.getMessage()), bad);
     }
+  }
+
+  private CommandFailedException damagedRoot() {
+    return new CommandFailedException("%s: %s is damaged, or is of another program".formatted(storage, ROOT));
   }
 
   /** The oldest first. */

@@ -6,6 +6,7 @@ import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.order.PartSaver;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.etcd.gateway.EtcdBackup;
 import io.flotilla.etcd.gateway.EtcdGroup;
@@ -68,8 +69,10 @@ final class EtcdSaver implements PartSaver {
     var _ = begun.orElseThrow().maybeRenew();
   }
 
+  /** No later backup needs this to be done, and the group may not answer. */
   @Override
   public CompletionStage<?> end() {
-    return begun.isPresent() ? begun.get().end() : completedFuture(null);
+    begun.ifPresent(backup -> Background.watch("The end of a backup of etcd's keys", backup.end()));
+    return completedFuture(null);
   }
 }

@@ -6,6 +6,7 @@ import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.order.PartSaver;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.zookeeper.transfer.TreeBackup;
 import java.util.Optional;
@@ -52,8 +53,10 @@ final class TreeSaver implements PartSaver {
     };
   }
 
+  /** No later backup needs this to be done, and the group may not answer. */
   @Override
   public CompletionStage<?> end() {
-    return tree.end();
+    Background.watch("The end of a backup of the tree", tree.end());
+    return completedFuture(null);
   }
 }

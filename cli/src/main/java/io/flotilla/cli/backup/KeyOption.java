@@ -34,15 +34,25 @@ final class KeyOption {
     if (name.isBlank()) {
       throw new CommandFailedException(source + " is empty: must name the file of a key");
     }
-    Path file = UserPaths.of(name.stripTrailing());
+    if (name.contains("AGE-SECRET-KEY")) { // Otherwise an error of the file system would show the key.
+      throw new CommandFailedException(source + " must name a file, and not the key itself");
+    }
+    Path file = pathOf(name.stripTrailing(), source);
     try {
       read = Optional.of(AgeKey.parse(TextFile.read(file)));
       return read;
     } catch (NoSuchFileException missing) {
-      throw new CommandFailedException(name.contains("AGE-SECRET-KEY") ? source + " must name a file, and not the key itself"
-          : "%s: %s does not exist".formatted(source, InputFile.nameOf(file)), missing);
+      throw new CommandFailedException("%s: %s does not exist".formatted(source, InputFile.nameOf(file)), missing);
     } catch (BadFileException bad) {
       throw new CommandFailedException("%s is not a key: %s".formatted(InputFile.nameOf(file), bad.getMessage()), bad);
+    }
+  }
+
+  private static Path pathOf(String name, String source) {
+    try {
+      return UserPaths.of(name);
+    } catch (IllegalArgumentException unexpanded) {
+      throw new CommandFailedException(source + ": " + unexpanded.getMessage(), unexpanded);
     }
   }
 

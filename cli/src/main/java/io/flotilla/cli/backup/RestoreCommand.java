@@ -5,6 +5,7 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.calls.ClusterCalls;
 import io.flotilla.backup.contents.Contents;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.contents.Summaries;
@@ -133,7 +134,11 @@ final class RestoreCommand implements Callable<Integer> {
       return 0;
     }
     CommandContext context = TerminalContext.of(spec);
-    ClusterRestore restore = new ClusterRestore(HttpCalls.of(endpoints, err()), onlyTree || onlyEtcd
+    ClusterCalls calls = HttpCalls.of(endpoints, err());
+    if (backup.file().encryption().isOn()) {
+      var _ = calls.parts().cluster(); // A wrong address or token must show before all packs are read.
+    }
+    ClusterRestore restore = new ClusterRestore(calls, onlyTree || onlyEtcd
         ? VerifiedBackup.of(backup, options.chosen(), context)
         : VerifiedBackup.withFiles(backup, options.chosen(), context), context);
     if (onlyTree) {

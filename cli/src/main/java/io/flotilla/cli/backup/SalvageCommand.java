@@ -12,6 +12,7 @@ import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.http.BuildInfo;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Progress;
@@ -74,8 +75,10 @@ final class SalvageCommand implements Callable<Integer> {
     if (base.isPresent() && !InputFile.isStandardInput(base.get()) && Files.notExists(base.get())) {
       throw new CommandFailedException(InputFile.nameOf(base.get()) + " does not exist");
     }
+    // The spool is plain, so it must stay away from the disk of an encrypted backup.
+    Path spoolFolder = key.encryption().isOn() ? TemporaryFolder.usual() : target.toAbsolutePath().getParent();
     try (NewBackupFile file = NewBackupFile.create(target, key.encryption());
-        Spool spool = new Spool(target.toAbsolutePath().getParent());
+        Spool spool = new Spool(spoolFolder);
         Folders folders = Folders.open(paths, err::println)) {
       Rescue rescue = new Rescue(folders, spool, err::println);
       if (base.isPresent()) {

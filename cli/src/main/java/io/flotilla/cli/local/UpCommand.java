@@ -20,6 +20,7 @@ import io.flotilla.terminal.Interruption;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.channels.ClosedByInterruptException;
@@ -157,7 +158,7 @@ public final class UpCommand implements Callable<Integer> {
         awaitEnds(cluster, ready.nodes);
       }
       return 0;
-    } catch (InterruptedException | ClosedByInterruptException e) {
+    } catch (InterruptedException | ClosedByInterruptException | InterruptedIOException e) {
       Thread.interrupted(); // a ClosedByInterruptException leaves the flag set
       cluster.stop(toStop.stream().filter(LocalNode::isAlive).toList(), this::say);
       throw e;

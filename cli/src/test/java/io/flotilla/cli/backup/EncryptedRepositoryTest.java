@@ -95,6 +95,8 @@ class EncryptedRepositoryTest {
     assertRefused(command, "is encrypted: name its key", "--json");
     assertRefused(command, "--key-file is empty", "--key-file=");
     assertRefused(command, "does not exist", "--key-file=" + home.resolve("none"));
+    assertRefused(command, "not the key itself", "--key-file=" + Files.readString(key).repeat(2));
+    assertThat(cli.err()).doesNotContain("AGE-SECRET-KEY");
   }
 
   @Test
