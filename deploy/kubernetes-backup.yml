@@ -1,6 +1,8 @@
 # A nightly backup of the cluster of kubernetes.yml into a bucket of another store: see docs/backup.md.
 # The secret flotilla-backup has the keys REPOSITORY, FLOTILLA_ACCESS_TOKEN, AWS_ENDPOINT_URL, AWS_REGION,
-# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. The secret flotilla-backup-key has the key that encrypts the backups:
+#   flotilla backup key backup.key && kubectl create secret generic flotilla-backup-key --from-file=backup.key
+# A lost key is a lost backup, so keep a copy outside the cluster.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -35,6 +37,7 @@ spec:
                 - name: NAMESPACE
                   valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
                 - { name: FLOTILLA_ENDPOINT, value: "https://flotilla-api.$(NAMESPACE).svc:8080" }
+                - { name: FLOTILLA_BACKUP_KEY_FILE, value: /etc/flotilla-backup/backup.key }
               resources:
                 requests: { cpu: "1", memory: 512Mi }
                 limits: { memory: 512Mi }
@@ -44,12 +47,15 @@ spec:
                 capabilities: { drop: [ALL] }
               volumeMounts:
                 - { name: ca, mountPath: /etc/flotilla, readOnly: true }
+                - { name: key, mountPath: /etc/flotilla-backup, readOnly: true }
                 - { name: tmp, mountPath: /tmp }
           volumes:
             - name: ca
               secret:
                 secretName: flotilla-tls
                 items: [{ key: ca.crt, path: ca.crt }]
+            - name: key
+              secret: { secretName: flotilla-backup-key }
             # It holds the backup's file and two packs until they are uploaded.
             - name: tmp
               emptyDir: {}
