@@ -1,6 +1,5 @@
 package io.flotilla.backup.repository;
 
-import io.flotilla.kv.KvReply.Item;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.text.Printable;
 import io.flotilla.work.CommandFailedException;

@@ -1,27 +1,33 @@
 package io.flotilla.backup.repository;
 
 import io.flotilla.work.CommandContext;
+import io.flotilla.work.ParallelTasks;
 import io.flotilla.work.Progress;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /** Checks the packs of backups. It reads each pack once, however many backups need it. */
 public final class PackCheck {
+  private static final int PACKS_AT_ONCE = 2;
+  private static final int READ_BYTES = Slice.MAX_BYTES;
+
   private final Repository repository;
   private final boolean readsBytes;
   private final CommandContext context;
   private final Map<Pack, Storage.Item> stored;
-  private final Map<Pack, Optional<String>> faults = new HashMap<>();
+  private final Map<Pack, Optional<String>> faults = new ConcurrentHashMap<>();
 
   /** Without {@code readsBytes}, it checks only that files exist with their sizes. */
   public PackCheck(Repository repository, boolean readsBytes, CommandContext context) throws IOException {
@@ -37,18 +43,24 @@ public final class PackCheck {
   }
 
   Map<Pack, String> badAmong(Map<Pack, Long> sizes) throws IOException {
-    long unread = sizes.keySet().stream().filter(pack -> !faults.containsKey(pack)).mapToLong(sizes::get).sum();
+    check(sizes.keySet().stream().filter(pack -> !faults.containsKey(pack)).toList(), sizes);
     Map<Pack, String> bad = new TreeMap<>(Comparator.comparing(Pack::name));
-    try (Progress progress = context.progress("verifying packs", Progress.Unit.BYTES, unread)) {
-      for (Map.Entry<Pack, Long> pack : sizes.entrySet()) {
-        if (!faults.containsKey(pack.getKey())) {
-          faults.put(pack.getKey(), faultOf(pack.getKey(), pack.getValue()));
-          progress.advance(pack.getValue());
-        }
-        faults.get(pack.getKey()).ifPresent(fault -> bad.put(pack.getKey(), pack.getKey().name() + " " + fault));
-      }
-    }
+    sizes.keySet().forEach(pack -> faults.get(pack).ifPresent(fault -> bad.put(pack, pack.name() + " " + fault)));
     return bad;
+  }
+
+  private void check(List<Pack> packs, Map<Pack, Long> sizes) throws IOException {
+    try (Progress progress = context.progress("verifying packs", Progress.Unit.BYTES, packs.stream().mapToLong(sizes::get).sum());
+        ParallelTasks tasks = context.tasks(readsBytes ? PACKS_AT_ONCE : 1)) {
+      for (Pack pack : packs) {
+        tasks.start(() -> faults.put(pack, faultOf(pack, sizes.get(pack))));
+        progress.advance(sizes.get(pack));
+      }
+      tasks.awaitAll();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
   }
 
   private Optional<String> faultOf(Pack pack, long sizeBytes) throws IOException {
@@ -62,7 +74,23 @@ public final class PackCheck {
       return Optional.empty();
     }
     Optional<List<StoredSlice>> list = PackList.read(repository.storage(), pack, sizeBytes);
-    return list.isPresent() && lostAmong(list.get()).isEmpty() ? Optional.empty() : Optional.of("is damaged");
+    boolean isWhole = list.isPresent()
+        && (repository.storage().encryption().isOn() ? canDecrypt(pack, sizeBytes) : lostAmong(list.get()).isEmpty());
+    return isWhole ? Optional.empty() : Optional.of("is damaged");
+  }
+
+  /** Decryption proves each byte, and the list proves that the file is this pack. So the slices' checksums would add nothing. */
+  private boolean canDecrypt(Pack pack, long sizeBytes) throws IOException {
+    try {
+      for (long from = 0; from < sizeBytes; from += READ_BYTES) {
+        if (repository.storage().read(pack.name(), from, READ_BYTES).length != Math.min(READ_BYTES, sizeBytes - from)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (DamagedException | NoSuchFileException _) {
+      return false;
+    }
   }
 
   /** The numbers of the backup's slices that are lost with these packs. A bad pack may still have good slices. */
