@@ -172,22 +172,23 @@ class CounterServiceTest {
       node.awaitReady();
       node.expect("POST", "/v1/counter", "");
       long value = node.json("POST", "/v1/counter", "").path("value").asLong();
-      assertThat(backup(node, 1, "create", file, "--without", "countre")).contains("'countre': must be");
-      assertThat(backup(node, 0, "create", file + ".less", "--without", "counter")).contains("lacks the part counter");
-      assertThat(backup(node, 0, "create", file)).contains("the part counter").doesNotContain("lacks");
-      assertThat(backup(node, 1, "restore", file)).contains("the counter is in use", "Nothing was changed");
+      assertThat(backup(folder, node, 1, "create", file, "--without", "countre")).contains("'countre': must be");
+      assertThat(backup(folder, node, 0, "create", file + ".less", "--without", "counter")).contains("lacks the part counter");
+      assertThat(backup(folder, node, 0, "create", file)).contains("the part counter").doesNotContain("lacks");
+      assertThat(backup(folder, node, 1, "restore", file)).contains("the counter is in use", "Nothing was changed");
       node.stop();
 
       node.start(CounterFrontend.class, "new", config);
       node.awaitReady();
-      assertThat(backup(node, 0, "restore", file)).contains("Restored", "the part counter");
+      assertThat(backup(folder, node, 0, "restore", file)).contains("Restored", "the part counter");
       assertThat(node.json("POST", "/v1/counter", "").path("value").asLong()).isEqualTo(value + 1);
     }
   }
 
   /** Returns all output of the command. */
-  private static String backup(NodeProcess node, int status, String... arguments) throws IOException, InterruptedException {
-    Cli.Result result = Cli.run(Path.of("."), Stream.of(new String[] {"backup"}, arguments, new String[] {"--endpoint", node.url()})
+  private static String backup(Path folder, NodeProcess node, int status, String... arguments)
+      throws IOException, InterruptedException {
+    Cli.Result result = Cli.run(folder, Stream.of(new String[] {"backup"}, arguments, new String[] {"--endpoint", node.url()})
         .flatMap(Stream::of).toArray(String[]::new));
     assertThat(result.status()).as(result.err()).isEqualTo(status);
     return result.out() + result.err();

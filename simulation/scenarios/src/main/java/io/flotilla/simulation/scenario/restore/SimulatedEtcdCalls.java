@@ -7,7 +7,6 @@ import io.flotilla.etcd.store.EtcdCommand;
 import io.flotilla.etcd.store.EtcdReply;
 import io.flotilla.etcd.store.Import;
 import io.flotilla.work.CommandFailedException;
-import io.flotilla.zookeeper.tree.TreeReply.ImportState;
 import java.io.IOException;
 import java.util.Locale;
 
