@@ -23,7 +23,7 @@ public final class Parts {
 
   private Parts() {}
 
-  public static boolean isMachine(String part) {
+  private static boolean isMachine(String part) {
     return part.startsWith(MACHINE);
   }
 
