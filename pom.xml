@@ -38,6 +38,7 @@
     <module>simulation/scenarios</module>
     <module>cli/support</module>
     <module>benchmarks</module>
+    <module>benchmarks/soak-harness</module>
     <module>http-api</module>
     <module>node</module>
     <module>embedded/node</module>
@@ -81,6 +82,12 @@
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-dist</artifactId><version>${project.version}</version>
       <type>pom</type><scope>test</scope>
+    </dependency>
+    <!-- Only so that it is built before SoakTest runs it. -->
+    <dependency>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-soak-harness</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><scope>test</scope></dependency>

@@ -31,8 +31,10 @@ class BenchmarkSourcesTest {
   @TempDir
   private Path scratch;
 
-  static Stream<String> folders() {
-    return Stream.of(BENCHMARKS.toFile().list()).filter(name -> Files.exists(BENCHMARKS.resolve(name).resolve("pom.xml"))).sorted();
+  static Stream<String> folders() throws IOException {
+    List<Path> built = Modules.targets();
+    return Stream.of(BENCHMARKS.toFile().list()).filter(name -> Files.exists(BENCHMARKS.resolve(name).resolve("pom.xml")))
+        .filter(name -> !built.contains(Path.of("benchmarks", name, "target"))).sorted();
   }
 
   @ParameterizedTest

@@ -1,0 +1,150 @@
+package io.flotilla.soak;
+
+import io.flotilla.simulation.linearizability.Operation;
+import io.flotilla.soak.check.Finding;
+import io.flotilla.soak.check.History;
+import io.flotilla.soak.check.Leaks;
+import io.flotilla.soak.check.Rule;
+import io.flotilla.soak.fault.Round;
+import io.flotilla.soak.fault.Schedule;
+import io.flotilla.soak.host.Cluster;
+import io.flotilla.soak.host.Credentials;
+import io.flotilla.soak.host.Host;
+import io.flotilla.soak.host.Operator;
+import io.flotilla.soak.host.Resource;
+import io.flotilla.soak.host.Setup;
+import io.flotilla.soak.host.Time;
+import io.flotilla.soak.host.Usage;
+import io.flotilla.soak.load.Load;
+import io.flotilla.soak.load.Service;
+import io.flotilla.soak.load.Worker;
+import io.flotilla.soak.report.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** One run: a cluster of release 1.1.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
+final class Soak {
+  private static final String COMPLETION = "The run reaches its end, and all data is readable then";
+
+  private final Setup setup;
+  private final Schedule schedule;
+  private final Cluster cluster;
+  private final Operator operator;
+  private final Credentials credentials;
+  private final Load load;
+  private final Rounds rounds;
+  private final List<Usage> usage = new ArrayList<>();
+  private final List<Finding> lateFindings = new ArrayList<>();
+
+  /** Builds the hosts, and starts the cluster and its clients. */
+  Soak(Setup setup, Schedule schedule) throws Exception {
+    this.setup = setup;
+    this.schedule = schedule;
+    announce("preparing the hosts and the class caches");
+    cluster = new Cluster(setup);
+    setup.createClassCaches();
+    announce("starting three nodes of release 1.1.0");
+    cluster.bootstrapWithFormerRelease();
+    operator = new Operator(setup, cluster);
+    credentials = operator.createUsers();
+    for (String border : Load.SHARD_BORDERS) {
+      operator.splitAt(border);
+    }
+    announce("starting the clients");
+    load = new Load(cluster.permanent(), credentials);
+    load.start();
+    rounds = new Rounds(cluster, operator, load);
+  }
+
+  /** Ends early if a rule is broken, so that the end of the logs shows the cause. */
+  Run run(String method) throws Exception {
+    try {
+      rounds.upgrade();
+      playSchedule();
+      load.stop();
+      if (isAnyRuleBroken()) {
+        lateFindings.add(Finding.undecided(COMPLETION, "it has ended early, because a rule is broken"));
+      } else {
+        finish();
+      }
+    } catch (IOException | TimeoutException | RuntimeException failure) {
+      lateFindings.add(Finding.failed(COMPLETION, Time.text(Time.nowNanos()) + ": " + failure));
+      load.stop();
+    }
+    announce("checking the histories");
+    List<Finding> findings = new ArrayList<>(load.histories().values().stream().map(History::finding).toList());
+    rules().map(Rule::finding).forEach(findings::add);
+    findings.addAll(lateFindings);
+    return new Run(method, findings, rounds.episodes(), attempts(), usage);
+  }
+
+  void saveHistories(Path folder) throws IOException {
+    Files.createDirectories(folder);
+    for (Map.Entry<Service, History> history : load.histories().entrySet()) {
+      Files.write(folder.resolve(history.getKey().name().toLowerCase(Locale.ROOT) + ".txt"),
+          history.getValue().operations().stream().map(Operation::toString).toList());
+    }
+  }
+
+  private void playSchedule() throws IOException, InterruptedException, TimeoutException {
+    long plannedEndNanos = Time.nowNanos();
+    for (Round round : schedule.rounds()) {
+      if (isAnyRuleBroken()) {
+        return;
+      }
+      rounds.play(round);
+      plannedEndNanos += Schedule.ROUND_LENGTH.toNanos();
+      if (!isAnyRuleBroken()) {
+        Thread.sleep(Duration.ofNanos(Math.max(0, plannedEndNanos - Time.nowNanos())));
+        measure();
+      }
+    }
+  }
+
+  private void measure() throws IOException, InterruptedException {
+    boolean isSecondHalf = usage.size() / Cluster.PERMANENT.size() > schedule.rounds().size() / 2;
+    for (Host host : cluster.permanent()) {
+      usage.add(Usage.of(host, setup.logs().resolve(host + (isSecondHalf ? "-memory-at-end.txt" : "-memory-at-half.txt"))));
+    }
+  }
+
+  private void finish() throws Exception {
+    load.checkThatWatchersHaveCaughtUp();
+    load.contents();
+    rounds.checkNodes();
+    lateFindings.add(Finding.passed(COMPLETION, schedule.rounds().size() + " rounds of faults"));
+    List<Usage> ofSurvivor = usage.stream().filter(sample -> sample.host().equals(schedule.survivor())).toList();
+    for (Resource resource : Resource.values()) {
+      lateFindings.add(Leaks.check(resource, ofSurvivor));
+    }
+    announce("restoring the last backup into a new cluster");
+    lateFindings.add(Restoration.check(cluster, operator, credentials, load));
+  }
+
+  private Stream<Rule> rules() {
+    return Stream.concat(load.rules().stream(), rounds.rules().stream());
+  }
+
+  private boolean isAnyRuleBroken() {
+    return rules().anyMatch(Rule::isBroken);
+  }
+
+  private Map<Service, List<Worker.Attempt>> attempts() {
+    Map<Service, List<Worker.Attempt>> attempts = new EnumMap<>(Service.class);
+    load.workers().forEach(worker -> attempts.computeIfAbsent(worker.service(), _ -> new ArrayList<>()).addAll(worker.attempts()));
+    return attempts;
+  }
+
+  private static void announce(String phase) {
+    System.out.printf("%6s  %s%n", Time.text(Time.nowNanos()), phase);
+  }
+}

@@ -1,0 +1,4 @@
+package io.flotilla.soak.host;
+
+/** What the clients prove their user with. The clients of etcd and ZooKeeper use the certificate. */
+public record Credentials(Certificates certificates, String token, String s3KeyId, String s3Secret) {}

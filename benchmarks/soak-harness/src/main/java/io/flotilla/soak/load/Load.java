@@ -1,0 +1,141 @@
+package io.flotilla.soak.load;
+
+import io.flotilla.simulation.linearizability.Outcome;
+import io.flotilla.soak.check.History;
+import io.flotilla.soak.check.Rule;
+import io.flotilla.soak.check.WatchedVersions;
+import io.flotilla.soak.host.Credentials;
+import io.flotilla.soak.host.Host;
+import io.flotilla.soak.host.Time;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+
+/** The clients of all services for one cluster. */
+public final class Load implements AutoCloseable {
+  /** Shards begin at these keys, so that transfers and the watcher span several groups. */
+  public static final List<String> SHARD_BORDERS = List.of(Bank.ACCOUNTS.get(5), Ballast.key(0), KeyedLoad.KEYS.get(2));
+  /** One key for each kind of data that a shard can have. */
+  public static final List<String> MOVABLE = List.of(Bank.ACCOUNTS.getFirst(), Bank.ACCOUNTS.getLast(), Ballast.key(1000),
+      KeyedLoad.KEYS.getFirst(), Contenders.LOCK);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration WATCH_LIMIT = Duration.ofSeconds(30);
+
+  private final Rule watchRule = new Rule("Watchers miss and repeat no event", "events");
+  private final Map<Service, KeyedLoad> keyed = new EnumMap<>(Service.class);
+  private final List<Worker> workers = new ArrayList<>();
+  private final Route anyNode;
+  private final Bank bank;
+  private final Contenders contenders;
+  private final Ballast ballast;
+  private KeyWatcher keyWatcher;
+  private EtcdWatcher etcdWatcher;
+  private Worker etcdWatcherUpkeep;
+
+  /** Connects, but changes nothing. */
+  public Load(List<Host> hosts, Credentials credentials) throws Exception {
+    List<Route> routes = Route.all(hosts, credentials);
+    anyNode = routes.getLast();
+    add(new KeyedLoad(Service.KEYS, routes, PAUSE, route -> new KeyStore(route.thinClient(Route.TIMEOUT))));
+    add(new KeyedLoad(Service.REGISTERS, routes, PAUSE.multipliedBy(2), route -> new RegisterStore(route.thinClient(Route.TIMEOUT))));
+    add(new KeyedLoad(Service.ETCD, routes, PAUSE, route -> new EtcdStore(EtcdStore.connect(route))));
+    add(new KeyedLoad(Service.ZNODES, routes, PAUSE, ZnodeStore::connect));
+    add(new KeyedLoad(Service.OBJECTS, routes, PAUSE.multipliedBy(3), ObjectStore::new));
+    bank = new Bank(routes);
+    contenders = new Contenders(routes);
+    ballast = new Ballast(anyNode);
+  }
+
+  /** Creates the data set in an empty cluster, and starts all workers. */
+  public void start() throws IOException, InterruptedException, TimeoutException {
+    try (ObjectStore objects = new ObjectStore(anyNode)) {
+      Retries.untilAnswered("creating the bucket", () -> {
+        objects.createBucket();
+        return objects;
+      });
+    }
+    bank.openAccounts();
+    ballast.load();
+    keyWatcher = new KeyWatcher(anyNode, watchRule);
+    etcdWatcher = new EtcdWatcher(anyNode, watchRule);
+    etcdWatcherUpkeep = etcdWatcher.worker();
+    etcdWatcherUpkeep.start();
+    keyed.values().forEach(load -> workers.addAll(load.workers()));
+    workers.addAll(bank.workers());
+    workers.addAll(contenders.workers());
+    workers.add(ballast.worker());
+    workers.forEach(Worker::start);
+  }
+
+  public List<Worker> workers() {
+    return List.copyOf(workers);
+  }
+
+  public List<Rule> rules() {
+    return List.of(bank.rule(), contenders.rule(), watchRule);
+  }
+
+  public Map<Service, History> histories() {
+    Map<Service, History> histories = new EnumMap<>(Service.class);
+    keyed.forEach((service, load) -> histories.put(service, load.history()));
+    return histories;
+  }
+
+  public void stop() throws InterruptedException {
+    workers.forEach(Worker::askToStop);
+    for (Worker worker : workers) {
+      worker.awaitStop();
+    }
+  }
+
+  /** Call this after {@link #stop}. */
+  public void checkThatWatchersHaveCaughtUp() throws IOException, InterruptedException, TimeoutException {
+    checkHasCaughtUp(keyWatcher.versions(), Service.KEYS);
+    checkHasCaughtUp(etcdWatcher.versions(), Service.ETCD);
+    etcdWatcherUpkeep.askToStop();
+    etcdWatcherUpkeep.awaitStop();
+    keyWatcher.close();
+    etcdWatcher.close();
+  }
+
+  /** Reads the data of all services, and throws if some of it is unreadable or damaged. The result is equal if the data is. */
+  public Map<String, Object> contents() throws IOException, InterruptedException, TimeoutException {
+    Map<String, Object> contents = new TreeMap<>();
+    for (KeyedLoad load : keyed.values()) {
+      contents.put(load.service().title(), load.readAll());
+    }
+    contents.put(Service.TRANSFERS.title(), bank.balances());
+    String damage = ballast.damage();
+    if (!damage.isEmpty()) {
+      throw new IOException(damage);
+    }
+    return contents;
+  }
+
+  @Override
+  public void close() {
+    keyed.values().forEach(KeyedLoad::close);
+    bank.close();
+    contenders.close();
+    ballast.close();
+  }
+
+  private void add(KeyedLoad load) {
+    keyed.put(load.service(), load);
+  }
+
+  private void checkHasCaughtUp(WatchedVersions watcher, Service service) throws IOException, InterruptedException, TimeoutException {
+    Map<String, Long> latest = new TreeMap<>();
+    for (Map.Entry<String, Outcome> read : keyed.get(service).readAll().entrySet()) {
+      latest.put(read.getKey(), KeyedLoad.versionOf(read.getValue()));
+    }
+    if (!Time.holdsWithin(WATCH_LIMIT, () -> watcher.hasReached(latest))) {
+      watcher.checkHasReached(latest);
+    }
+  }
+}

@@ -1,0 +1,4 @@
+<configuration>
+  <!-- The clients log each lost connection. The soak counts failed calls instead. -->
+  <root level="OFF"/>
+</configuration>

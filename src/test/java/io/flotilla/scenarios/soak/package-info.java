@@ -1,0 +1,2 @@
+/** The short form of {@code benchmarks/soak}. */
+package io.flotilla.scenarios.soak;
