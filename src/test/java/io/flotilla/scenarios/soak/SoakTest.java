@@ -51,8 +51,8 @@ class SoakTest {
   }
 
   @Test
-  void sixMinutesOfFaultsPassAllChecks() throws Exception {
-    start("6", "1");
+  void fiveMinutesOfFaultsPassAllChecks() throws Exception {
+    start("5", "1");
 
     assertThat(soak.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
     skipIfRefused();
@@ -64,7 +64,7 @@ class SoakTest {
   @Test
   void aSignalLeavesNothingBehind() throws Exception {
     List<String> loopsBefore = loopDevices();
-    start("6", "1");
+    start("5", "1");
     Path log = report.resolve("logs/n3.log");
     for (long second = 0; second < LIMIT_MINUTES * 60 && soak.isAlive() && !Files.exists(log); second++) {
       soak.waitFor(1, TimeUnit.SECONDS);

@@ -51,8 +51,8 @@ final class Main {
       method += " The nodes have a mutant: " + mutation.pitfall() + ".";
     }
     System.out.println(method);
-    Soak soak = new Soak(setup, Schedule.of(seed, length, Load.MOVABLE));
-    Run run = soak.run(method);
+    Soak soak = new Soak(setup, new Schedule(seed, Load.MOVABLE));
+    Run run = soak.run(length, method);
     if (!run.hasPassed()) {
       soak.saveHistories(REPORT.resolve("histories"));
     }

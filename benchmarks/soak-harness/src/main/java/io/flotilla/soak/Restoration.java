@@ -28,7 +28,7 @@ final class Restoration {
       try (Load reader = new Load(cluster.permanent(), credentials)) {
         Map<String, Object> restored = reader.contents();
         return restored.equals(saved)
-            ? Finding.passed(RULE, "each service has the same values and versions, and accepts the same credentials")
+            ? Finding.passed(RULE, "each service has the same data, and accepts the same credentials")
             : Finding.failed(RULE, "saved: %s%nrestored: %s".formatted(saved, restored));
       }
     } catch (IOException | TimeoutException failure) {

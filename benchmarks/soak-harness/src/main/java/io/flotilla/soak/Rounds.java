@@ -27,15 +27,17 @@ import java.util.stream.Stream;
 
 /** Plays the upgrade and the rounds, and checks that the cluster recovers from each. */
 final class Rounds {
-  /** It includes the start of up to four JVMs at once, and the backoff of TCP and of the clients. */
-  private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
+  /** It includes the backoff of TCP and of the clients. */
+  private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
+  /** Up to four cold JVMs start at once, on cores that are already busy. */
+  private static final Duration RESTART_LIMIT = Duration.ofSeconds(120);
 
   private final Cluster cluster;
   private final Operator operator;
   private final Load load;
   private final List<Episode> episodes = new ArrayList<>();
-  private final Rule recovery = new Rule(
-      "Each node is ready, and answers each client, within %d s after a fault".formatted(RECOVERY_LIMIT.toSeconds()), "recoveries");
+  private final Rule recovery = new Rule("Each node is ready and answers each client within %d s after a fault, or %d s after a restart"
+      .formatted(RECOVERY_LIMIT.toSeconds(), RESTART_LIMIT.toSeconds()), "recoveries");
   private final Rule nodes = new Rule("No node ends by itself", "looks at a node");
   private final Rule chores = new Rule("Each task of the operator succeeds within %d s".formatted(Operator.LIMIT.toSeconds()), "tasks");
 
@@ -54,13 +56,13 @@ final class Rounds {
   }
 
   void upgrade() throws IOException, InterruptedException, TimeoutException {
-    awaitRecovery("the start", Time.nowNanos());
+    awaitRecovery("the start", Time.nowNanos(), RESTART_LIMIT);
     long beganNanos = Time.nowNanos();
     for (Host host : cluster.permanent()) {
       cluster.upgrade(host);
     }
     operator.finishUpgrade();
-    finishEpisode("upgrade from 1.1.0, node by node", Fault.Family.OPERATOR, beganNanos);
+    finishEpisode("upgrade from 1.1.0, node by node", Fault.Family.OPERATOR, beganNanos, RECOVERY_LIMIT);
   }
 
   void play(Round round) throws IOException, InterruptedException, TimeoutException {
@@ -84,7 +86,7 @@ final class Rounds {
       fault.end(cluster);
     }
     cluster.startStoppedNodes();
-    finishEpisode(round.description(), round.faults().getLast().family(), beganNanos);
+    finishEpisode(round.description(), round.faults().getLast().family(), beganNanos, round.startsNode() ? RESTART_LIMIT : RECOVERY_LIMIT);
     if (!recovery.isBroken()) {
       awaitChore(chore);
     }
@@ -115,16 +117,17 @@ final class Rounds {
     }
   }
 
-  private void finishEpisode(String description, Fault.Family family, long beganNanos) throws IOException, InterruptedException {
+  private void finishEpisode(String description, Fault.Family family, long beganNanos, Duration limit)
+      throws IOException, InterruptedException {
     long endedNanos = Time.nowNanos();
-    Episode episode = new Episode(description, family, beganNanos, endedNanos, awaitRecovery(description, endedNanos));
+    Episode episode = new Episode(description, family, beganNanos, endedNanos, awaitRecovery(description, endedNanos, limit));
     episodes.add(episode);
     String result = String.format(Locale.ROOT, "recovered in %.1f s", episode.slowestRecovery().toMillis() / 1000.0);
     System.out.printf("%6s  %s: %s%n", Time.text(beganNanos), description, recovery.isBroken() ? "NOT RECOVERED" : result);
   }
 
-  private Map<Service, Duration> awaitRecovery(String cause, long sinceNanos) throws IOException, InterruptedException {
-    boolean hasRecovered = Time.holdsWithin(RECOVERY_LIMIT, () -> lateClients(sinceNanos).isEmpty() && cluster.unready().isEmpty());
+  private Map<Service, Duration> awaitRecovery(String cause, long sinceNanos, Duration limit) throws IOException, InterruptedException {
+    boolean hasRecovered = Time.holdsWithin(limit, () -> lateClients(sinceNanos).isEmpty() && cluster.unready().isEmpty());
     checkNodes();
     if (hasRecovered) {
       recovery.pass();

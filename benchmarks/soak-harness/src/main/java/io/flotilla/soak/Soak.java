@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /** One run: a cluster of release 1.1.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
 final class Soak {
   private static final String COMPLETION = "The run reaches its end, and all data is readable then";
+  private static final Duration CALM = Duration.ofSeconds(2);
 
   private final Setup setup;
   private final Schedule schedule;
@@ -44,6 +45,7 @@ final class Soak {
   private final Rounds rounds;
   private final List<Usage> usage = new ArrayList<>();
   private final List<Finding> lateFindings = new ArrayList<>();
+  private long firstHalfEndNanos;
 
   /** Builds the hosts, and starts the cluster and its clients. */
   Soak(Setup setup, Schedule schedule) throws Exception {
@@ -66,10 +68,10 @@ final class Soak {
   }
 
   /** Ends early if a rule is broken, so that the end of the logs shows the cause. */
-  Run run(String method) throws Exception {
+  Run run(Duration length, String method) throws Exception {
     try {
       rounds.upgrade();
-      playSchedule();
+      playSchedule(length);
       load.stop();
       if (isAnyRuleBroken()) {
         lateFindings.add(Finding.undecided(COMPLETION, "it has ended early, because a rule is broken"));
@@ -95,36 +97,44 @@ final class Soak {
     }
   }
 
-  private void playSchedule() throws IOException, InterruptedException, TimeoutException {
-    long plannedEndNanos = Time.nowNanos();
-    for (Round round : schedule.rounds()) {
-      if (isAnyRuleBroken()) {
-        return;
-      }
-      rounds.play(round);
-      plannedEndNanos += Schedule.ROUND_LENGTH.toNanos();
-      if (!isAnyRuleBroken()) {
-        Thread.sleep(Duration.ofNanos(Math.max(0, plannedEndNanos - Time.nowNanos())));
-        measure();
+  private void playSchedule(Duration length) throws IOException, InterruptedException, TimeoutException {
+    long beganNanos = Time.nowNanos();
+    while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos() / 3) {
+      play(schedule.next(), "first-half");
+    }
+    if (!isAnyRuleBroken()) {
+      play(schedule.beginSecondPhase(), "first-half");
+    }
+    while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos() / 2) {
+      play(schedule.next(), "first-half");
+    }
+    firstHalfEndNanos = Time.nowNanos();
+    while (!isAnyRuleBroken() && (Time.nowNanos() < beganNanos + length.toNanos() || secondHalfOfSurvivor().size() < 2)) {
+      play(schedule.next(), "second-half");
+    }
+  }
+
+  private void play(Round round, String half) throws IOException, InterruptedException, TimeoutException {
+    rounds.play(round);
+    if (!isAnyRuleBroken()) {
+      Thread.sleep(CALM);
+      for (Host host : cluster.permanent()) {
+        usage.add(Usage.of(host, setup.logs().resolve("%s-memory-after-%s.txt".formatted(host, half))));
       }
     }
   }
 
-  private void measure() throws IOException, InterruptedException {
-    boolean isSecondHalf = usage.size() / Cluster.PERMANENT.size() > schedule.rounds().size() / 2;
-    for (Host host : cluster.permanent()) {
-      usage.add(Usage.of(host, setup.logs().resolve(host + (isSecondHalf ? "-memory-at-end.txt" : "-memory-at-half.txt"))));
-    }
+  private List<Usage> secondHalfOfSurvivor() {
+    return usage.stream().filter(sample -> sample.timeNanos() > firstHalfEndNanos && sample.host().equals(schedule.survivor())).toList();
   }
 
   private void finish() throws Exception {
     load.checkThatWatchersHaveCaughtUp();
     load.contents();
     rounds.checkNodes();
-    lateFindings.add(Finding.passed(COMPLETION, schedule.rounds().size() + " rounds of faults"));
-    List<Usage> ofSurvivor = usage.stream().filter(sample -> sample.host().equals(schedule.survivor())).toList();
+    lateFindings.add(Finding.passed(COMPLETION, "the upgrade, and %d rounds of faults".formatted(rounds.episodes().size() - 1)));
     for (Resource resource : Resource.values()) {
-      lateFindings.add(Leaks.check(resource, ofSurvivor));
+      lateFindings.add(Leaks.check(resource, secondHalfOfSurvivor()));
     }
     announce("restoring the last backup into a new cluster");
     lateFindings.add(Restoration.check(cluster, operator, credentials, load));

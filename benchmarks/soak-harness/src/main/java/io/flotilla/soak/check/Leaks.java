@@ -11,10 +11,9 @@ public final class Leaks {
 
   private Leaks() {}
 
-  /** @param samples those of one host, in the order of time, with one for each round */
-  public static Finding check(Resource resource, List<Usage> samples) {
+  /** @param half the samples of one host from the second half of the run, in the order of time */
+  public static Finding check(Resource resource, List<Usage> half) {
     String rule = "No leak of " + resource.title();
-    List<Usage> half = samples.subList(samples.size() / 2, samples.size());
     if (half.size() < 2 || half.getFirst().pid() != half.getLast().pid()) {
       return Finding.undecided(rule, "needs two samples of one process");
     }

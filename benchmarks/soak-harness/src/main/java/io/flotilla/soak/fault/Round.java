@@ -16,6 +16,12 @@ public record Round(List<Fault> faults, Chore chore, Duration gap, Duration hold
     faults = List.copyOf(faults);
   }
 
+  /** A node whose disk is full restarts within its process. */
+  public boolean startsNode() {
+    return chore instanceof Chore.AddFourth
+        || faults.stream().anyMatch(fault -> fault instanceof Fault.Crash || fault instanceof Fault.PowerCut || fault instanceof Fault.FullDisk);
+  }
+
   public String description() {
     return Stream.concat(faults.stream().map(Fault::description), Stream.of(chore.description()))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));

@@ -80,7 +80,7 @@ public final class Operator {
   }
 
   public void restoreLastBackup() throws InterruptedException, TimeoutException {
-    withLocalToken("backup", "restore", repository.toString());
+    withLocalToken("backup", "restore", repository.toString(), "--tokens");
   }
 
   private JsonNode shardOf(String key, long deadlineNanos) throws IOException, InterruptedException {

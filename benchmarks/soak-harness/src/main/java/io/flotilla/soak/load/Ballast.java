@@ -20,7 +20,7 @@ final class Ballast implements AutoCloseable {
   private final Flotilla client;
 
   Ballast(Route route) {
-    client = route.thinClient(Route.TIMEOUT.multipliedBy(2));
+    client = route.thinClient();
   }
 
   static String key(int number) {

@@ -23,7 +23,7 @@ final class Bank implements AutoCloseable {
 
   Bank(List<Route> routes) {
     this.routes = routes;
-    clients = routes.stream().map(route -> route.thinClient(Route.TIMEOUT.multipliedBy(2))).toList();
+    clients = routes.stream().map(Route::thinClient).toList();
   }
 
   Rule rule() {

@@ -23,7 +23,7 @@ final class Contenders implements AutoCloseable {
 
   Contenders(List<Route> routes) {
     this.routes = routes;
-    clients = routes.stream().map(route -> route.thinClient(Route.TIMEOUT)).toList();
+    clients = routes.stream().map(Route::thinClient).toList();
   }
 
   Rule rule() {

@@ -24,6 +24,8 @@ import javax.net.ssl.SSLException;
 /** etcd's keys, through jetcd. */
 record EtcdStore(Client client) implements Store {
   private static final int PORT = 2379;
+  /** Short, because a call that is given up keeps its connection. So a paused node finds calls that have begun after its successor's writes. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   static Client connect(Route route) throws SSLException {
     Certificates certificates = route.credentials().certificates();
@@ -42,7 +44,7 @@ record EtcdStore(Client client) implements Store {
   }
 
   static <T> T await(CompletableFuture<T> call) throws Exception {
-    return call.get(Route.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    return call.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override

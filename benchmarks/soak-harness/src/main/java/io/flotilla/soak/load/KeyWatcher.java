@@ -4,7 +4,6 @@ import io.flotilla.client.Flotilla;
 import io.flotilla.client.Watch;
 import io.flotilla.soak.check.Rule;
 import io.flotilla.soak.check.WatchedVersions;
-import java.time.Duration;
 
 /** One watch of the thin client for the whole run. The client itself resumes it after each fault. */
 final class KeyWatcher implements AutoCloseable {
@@ -14,7 +13,7 @@ final class KeyWatcher implements AutoCloseable {
 
   KeyWatcher(Route route, Rule rule) {
     versions = new WatchedVersions("the thin client's watcher", rule);
-    client = route.thinClient(Duration.ofSeconds(30));
+    client = route.thinClient();
     watch = client.watch("keys/", event -> event.changes().forEach(change -> versions.onEvent(change.key(), change.version())));
     watch.ended().exceptionally(failure -> {
       versions.onEnded(failure);

@@ -41,8 +41,8 @@ public final class Load implements AutoCloseable {
   public Load(List<Host> hosts, Credentials credentials) throws Exception {
     List<Route> routes = Route.all(hosts, credentials);
     anyNode = routes.getLast();
-    add(new KeyedLoad(Service.KEYS, routes, PAUSE, route -> new KeyStore(route.thinClient(Route.TIMEOUT))));
-    add(new KeyedLoad(Service.REGISTERS, routes, PAUSE.multipliedBy(2), route -> new RegisterStore(route.thinClient(Route.TIMEOUT))));
+    add(new KeyedLoad(Service.KEYS, routes, PAUSE, route -> new KeyStore(route.thinClient())));
+    add(new KeyedLoad(Service.REGISTERS, routes, PAUSE.multipliedBy(2), route -> new RegisterStore(route.thinClient())));
     add(new KeyedLoad(Service.ETCD, routes, PAUSE, route -> new EtcdStore(EtcdStore.connect(route))));
     add(new KeyedLoad(Service.ZNODES, routes, PAUSE, ZnodeStore::connect));
     add(new KeyedLoad(Service.OBJECTS, routes, PAUSE.multipliedBy(3), ObjectStore::new));
@@ -107,7 +107,12 @@ public final class Load implements AutoCloseable {
   public Map<String, Object> contents() throws IOException, InterruptedException, TimeoutException {
     Map<String, Object> contents = new TreeMap<>();
     for (KeyedLoad load : keyed.values()) {
-      contents.put(load.service().title(), load.readAll());
+      Map<String, Outcome> reads = load.readAll();
+      if (load.service() == Service.REGISTERS) {
+        // A restore raises their versions, so that a conditional write with a former version fails.
+        reads.replaceAll((_, read) -> read instanceof Outcome.Found(String value, long _) ? new Outcome.Found(value, 1) : read);
+      }
+      contents.put(load.service().title(), reads);
     }
     contents.put(Service.TRANSFERS.title(), bank.balances());
     String damage = ballast.damage();

@@ -127,7 +127,7 @@ final class ObjectStore implements Store {
         .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(credentials.s3KeyId(), credentials.s3Secret())))
         .httpClientBuilder(Apache5HttpClient.builder().tlsTrustManagersProvider(credentials.certificates()::trustManagers))
         // After a retry, 412 would not prove that the write has had no effect.
-        .overrideConfiguration(calls -> calls.retryStrategy(AwsRetryStrategy.doNotRetry()).apiCallTimeout(Route.TIMEOUT.multipliedBy(3)))
+        .overrideConfiguration(calls -> calls.retryStrategy(AwsRetryStrategy.doNotRetry()).apiCallTimeout(Route.TIMEOUT.multipliedBy(2)))
         .build();
   }
 }

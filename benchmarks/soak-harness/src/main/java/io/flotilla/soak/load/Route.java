@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /** The nodes that one client knows. */
 record Route(List<Host> hosts, Credentials credentials) {
-  /** Shorter than most faults, so a node that was paused finds calls that have begun after its successor's first write. */
-  static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** Shorter than many faults, so that the histories have writes with an unknown outcome. */
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** One route to each host, and lastly one to all. */
   static List<Route> all(List<Host> hosts, Credentials credentials) {
@@ -25,8 +25,8 @@ record Route(List<Host> hosts, Credentials credentials) {
     return hosts.stream().map(host -> scheme + host.address() + ":" + port).toList();
   }
 
-  Flotilla thinClient(Duration timeout) {
+  Flotilla thinClient() {
     return Flotilla.at(endpoints("https://", Host.HTTP_PORT)).token(credentials.token())
-        .trust(credentials.certificates().authority()).timeout(timeout).build();
+        .trust(credentials.certificates().authority()).timeout(TIMEOUT).build();
   }
 }

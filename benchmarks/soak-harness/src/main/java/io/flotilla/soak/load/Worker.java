@@ -9,7 +9,9 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** A thread that makes one call after the other, and records how each has ended. */
 public final class Worker {
+  /** It grows with each failure. Otherwise the TLS handshakes of the retries would take the CPU time that starting nodes need. */
   private static final Duration BACKOFF = Duration.ofMillis(500);
+  private static final int MOST_BACKOFF_STEPS = 8;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
   /** One call. It has failed if it throws. */
@@ -88,15 +90,21 @@ public final class Worker {
 
   private void work() {
     try {
+      int failures = 0;
       for (long number = 0; !isStopping; number++) {
         long beganNanos = Time.nowNanos();
         boolean succeeded = attempt(number);
         record(new Attempt(beganNanos, Time.nowNanos(), succeeded));
-        Thread.sleep(succeeded ? Duration.ofNanos(ThreadLocalRandom.current().nextLong(2 * pause.toNanos())) : BACKOFF);
+        failures = succeeded ? 0 : failures + 1;
+        Thread.sleep(succeeded ? nextPause() : BACKOFF.multipliedBy(Math.min(failures, MOST_BACKOFF_STEPS)));
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private Duration nextPause() {
+    return Duration.ofNanos(ThreadLocalRandom.current().nextLong(2 * pause.toNanos()));
   }
 
   private boolean attempt(long number) {

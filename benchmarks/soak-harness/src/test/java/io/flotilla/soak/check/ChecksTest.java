@@ -45,9 +45,9 @@ class ChecksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100 400 200 200 200 200 200 200 200 200 210 215, PASSED",
-      "100 100 100 100 100 100 100 100 100 100 900 100, PASSED", // one peak
-      "100 110 120 130 140 150 160 170 180 190 200 210, FAILED",
+  @CsvSource({"200 200 200 200 210 215, PASSED",
+      "100 100 100 100 900 100, PASSED", // one peak
+      "160 170 180 190 200 210, FAILED",
       "100, UNDECIDED"})
   void growthInTheSecondHalfIsALeak(String amounts, Result result) {
     List<Usage> samples = Stream.of(amounts.split(" ", -1))

@@ -2,7 +2,6 @@ package io.flotilla.soak.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,32 +10,45 @@ class ScheduleTest {
   private static final List<String> KEYS = List.of("a", "b");
 
   @Test
-  void theSeedDeterminesTheSchedule() {
-    Duration hour = Duration.ofHours(1);
-
-    assertThat(Schedule.of(7, hour, KEYS)).isEqualTo(Schedule.of(7, hour, KEYS)).isNotEqualTo(Schedule.of(8, hour, KEYS));
+  void theSeedDeterminesTheRounds() {
+    assertThat(next(new Schedule(7, KEYS), 100)).isEqualTo(next(new Schedule(7, KEYS), 100)).isNotEqualTo(next(new Schedule(8, KEYS), 100));
   }
 
   @Test
-  void sixMinutesHaveEachKindOfFaultAndChore() {
+  void theFaultsOfTheSecondPhaseDoNotDependOnTheLengthOfTheFirst() {
+    Schedule slow = new Schedule(7, KEYS);
+    Schedule fast = new Schedule(7, KEYS);
+    next(slow, 3);
+    next(fast, 20);
+
+    assertThat(slow.beginSecondPhase().faults()).isEqualTo(fast.beginSecondPhase().faults());
+    assertThat(faultsOf(next(slow, 50)).toList()).isEqualTo(faultsOf(next(fast, 50)).toList());
+  }
+
+  @Test
+  void twelveRoundsHaveEachKindOfFaultAndChore() {
     for (long seed = 0; seed < 200; seed++) {
-      List<Round> rounds = Schedule.of(seed, Duration.ofMinutes(6), KEYS).rounds();
+      List<Round> rounds = next(new Schedule(seed, KEYS), 12);
 
       assertThat(faultsOf(rounds).<Class<?>>map(Fault::getClass)).contains(Fault.class.getPermittedSubclasses());
-      assertThat(faultsOf(rounds)).anyMatch(fault -> fault instanceof Fault.PowerCut cut && cut.isTotal());
       assertThat(rounds.stream().<Class<?>>map(round -> round.chore().getClass())).contains(Chore.class.getPermittedSubclasses());
     }
   }
 
   @Test
-  void theSurvivorIsNotKilledAfterTheFirstThird() {
+  void theSurvivorDoesNotRestartAfterThePowerCutOfAll() {
     for (long seed = 0; seed < 200; seed++) {
-      Schedule schedule = Schedule.of(seed, Duration.ofMinutes(3 + seed), KEYS);
-      List<Round> later = schedule.rounds().subList(schedule.rounds().size() / 3, schedule.rounds().size());
+      Schedule schedule = new Schedule(seed, KEYS);
+      String survivor = schedule.survivor();
 
-      assertThat(faultsOf(later)).doesNotContain(new Fault.Crash(schedule.survivor()), new Fault.FullDisk(schedule.survivor()))
-          .noneMatch(fault -> fault instanceof Fault.PowerCut(List<String> hosts) && hosts.contains(schedule.survivor()));
+      assertThat(schedule.beginSecondPhase().description()).contains("power cut of all hosts");
+      assertThat(faultsOf(next(schedule, 100))).doesNotContain(new Fault.Crash(survivor), new Fault.FullDisk(survivor))
+          .noneMatch(fault -> fault instanceof Fault.PowerCut(List<String> hosts) && hosts.contains(survivor));
     }
+  }
+
+  private static List<Round> next(Schedule schedule, int count) {
+    return Stream.generate(schedule::next).limit(count).toList();
   }
 
   private static Stream<Fault> faultsOf(List<Round> rounds) {
