@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -53,8 +54,12 @@ record WrittenMark(long manifestNumber, long manifestBytes, NavigableMap<Long, L
   /** A missing or damaged mark is no reason to refuse a database. Release 1.0.0 writes none, and a power failure may tear it. */
   static WrittenMark read(Path database) throws IOException {
     Path file = database.resolve(FILE);
+    byte[] content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    if (Arrays.equals(content, new byte[content.length])) {
+      return NONE; // After a power cut, a new file is empty or has zeros. That is no damage.
+    }
     try {
-      return Files.exists(file) ? decode(Checksum.verify(file::toString, KEY, Files.readAllBytes(file))) : NONE;
+      return decode(Checksum.verify(file::toString, KEY, content));
     } catch (CorruptedDataException damage) {
       RocksOptions.LOG.warn("{}. The file is ignored", damage.getMessage());
       return NONE;
