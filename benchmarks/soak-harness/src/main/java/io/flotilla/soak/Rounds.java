@@ -30,7 +30,7 @@ final class Rounds {
   /** It includes the backoff of TCP and of the clients. */
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
   /** Up to four cold JVMs start at once, on cores that are already busy. */
-  private static final Duration RESTART_LIMIT = Duration.ofSeconds(120);
+  private static final Duration RESTART_LIMIT = Duration.ofMinutes(2);
 
   private final Cluster cluster;
   private final Operator operator;

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /** One run: a cluster of release 1.1.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
 final class Soak {
   private static final String COMPLETION = "The run reaches its end, and all data is readable then";
-  private static final Duration CALM = Duration.ofSeconds(2);
+  /** For this long after the measurement's full garbage collection, the nodes delay elections. That would hide the reads of a deposed leader. */
+  private static final Duration CALM = Duration.ofSeconds(10);
 
   private final Setup setup;
   private final Schedule schedule;
@@ -117,10 +118,10 @@ final class Soak {
   private void play(Round round, String half) throws IOException, InterruptedException, TimeoutException {
     rounds.play(round);
     if (!isAnyRuleBroken()) {
-      Thread.sleep(CALM);
       for (Host host : cluster.permanent()) {
         usage.add(Usage.of(host, setup.logs().resolve("%s-memory-after-%s.txt".formatted(host, half))));
       }
+      Thread.sleep(CALM);
     }
   }
 

@@ -11,7 +11,7 @@ public final class Leaks {
 
   private Leaks() {}
 
-  /** @param half the samples of one host from the second half of the run, in the order of time */
+  /** Takes the samples of one host from the second half of the run, in the order of time. */
   public static Finding check(Resource resource, List<Usage> half) {
     String rule = "No leak of " + resource.title();
     if (half.size() < 2 || half.getFirst().pid() != half.getLast().pid()) {

@@ -8,7 +8,7 @@ public final class LockHolders {
   private long lastToken;
   private BooleanSupplier lastIsHeld = () -> false;
 
-  /** @param isHeld must stay false once it is false */
+  /** Records a new holder. Once {@code isHeld} is false, it must stay false. */
   public synchronized void onAcquired(long token, BooleanSupplier isHeld) {
     boolean formerIsHeld = lastIsHeld.getAsBoolean();
     if (!isHeld.getAsBoolean()) {
