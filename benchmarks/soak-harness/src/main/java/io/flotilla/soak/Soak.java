@@ -45,8 +45,9 @@ final class Soak {
   private final Load load;
   private final Rounds rounds;
   private final List<Usage> usage = new ArrayList<>();
+  /** The survivor's samples in the current half. While the fourth node is a member, the survivor has fewer replicas, so those are left out. */
+  private final List<Usage> comparable = new ArrayList<>();
   private final List<Finding> lateFindings = new ArrayList<>();
-  private long firstHalfEndNanos;
 
   /** Builds the hosts, and starts the cluster and its clients. */
   Soak(Setup setup, Schedule schedule) throws Exception {
@@ -109,24 +110,28 @@ final class Soak {
     while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos() / 2) {
       play(schedule.next(), "first-half");
     }
-    firstHalfEndNanos = Time.nowNanos();
-    while (!isAnyRuleBroken() && (Time.nowNanos() < beganNanos + length.toNanos() || secondHalfOfSurvivor().size() < 2)) {
+    comparable.clear();
+    while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos()) {
       play(schedule.next(), "second-half");
+    }
+    while (!isAnyRuleBroken() && comparable.size() < 2) {
+      play(schedule.nextWithoutFourth(), "second-half");
     }
   }
 
   private void play(Round round, String half) throws IOException, InterruptedException, TimeoutException {
     rounds.play(round);
-    if (!isAnyRuleBroken()) {
-      for (Host host : cluster.permanent()) {
-        usage.add(Usage.of(host, setup.logs().resolve("%s-memory-after-%s.txt".formatted(host, half))));
-      }
-      Thread.sleep(CALM);
+    if (isAnyRuleBroken()) {
+      return;
     }
-  }
-
-  private List<Usage> secondHalfOfSurvivor() {
-    return usage.stream().filter(sample -> sample.timeNanos() > firstHalfEndNanos && sample.host().equals(schedule.survivor())).toList();
+    for (Host host : cluster.permanent()) {
+      Usage sample = Usage.of(host, setup.logs().resolve("%s-memory-after-%s.txt".formatted(host, half)));
+      usage.add(sample);
+      if (host.name().equals(schedule.survivor()) && !cluster.members().contains(cluster.fourth())) {
+        comparable.add(sample);
+      }
+    }
+    Thread.sleep(CALM);
   }
 
   private void finish() throws Exception {
@@ -135,7 +140,7 @@ final class Soak {
     rounds.checkNodes();
     lateFindings.add(Finding.passed(COMPLETION, "the upgrade, and %d rounds of faults".formatted(rounds.episodes().size() - 1)));
     for (Resource resource : Resource.values()) {
-      lateFindings.add(Leaks.check(resource, secondHalfOfSurvivor()));
+      lateFindings.add(Leaks.check(resource, comparable));
     }
     announce("restoring the last backup into a new cluster");
     lateFindings.add(Restoration.check(cluster, operator, credentials, load));

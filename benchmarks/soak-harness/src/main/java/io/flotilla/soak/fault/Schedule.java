@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +74,12 @@ public final class Schedule {
   }
 
   public Round next() {
-    return round(kinds.draw());
+    return round(kinds.draw(), tasks::draw);
+  }
+
+  /** Returns a round after which the cluster has only its permanent hosts. */
+  public Round nextWithoutFourth() {
+    return round(kinds.draw(), () -> hasFourth ? Task.FOURTH : Task.NOTHING);
   }
 
   /** Returns the round between the phases. It cuts the power of all hosts, so each run has that fault. */
@@ -81,19 +87,19 @@ public final class Schedule {
     random.setSeed(secondSeed);
     kinds.restart();
     tasks.restart();
-    Round totalCut = round(Kind.POWER_OF_MANY);
+    Round totalCut = round(Kind.POWER_OF_MANY, tasks::draw);
     mortal = without(survivor, Cluster.PERMANENT);
     return totalCut;
   }
 
-  private Round round(Kind main) {
+  private Round round(Kind main, Supplier<Task> task) {
     List<Fault> faults = new ArrayList<>();
     Kind second = any(List.of(Kind.values()));
     if (random.nextBoolean() && mayOverlap(main, second)) {
       faults.add(fault(second));
     }
     faults.add(fault(main));
-    return new Round(faults, chore(), Duration.ofMillis(random.nextLong(500, 2500)), Duration.ofMillis(random.nextLong(4000, 9000)));
+    return new Round(faults, chore(task.get()), Duration.ofMillis(random.nextLong(500, 2500)), Duration.ofMillis(random.nextLong(4000, 9000)));
   }
 
   /** Power cuts come only from the deck, because the restarts after them take most of a run's time. */
@@ -119,8 +125,8 @@ public final class Schedule {
     };
   }
 
-  private Chore chore() {
-    return switch (tasks.draw()) {
+  private Chore chore(Task task) {
+    return switch (task) {
       case NOTHING -> new Chore.Nothing();
       case MOVE -> new Chore.MoveShard(any(keys));
       case BACKUP -> new Chore.BackUp();

@@ -47,6 +47,15 @@ class ScheduleTest {
     }
   }
 
+  @Test
+  void aRunCanAlwaysGoOnWithoutTheFourthNode() {
+    Schedule schedule = new Schedule(7, KEYS);
+    assertThat(Stream.generate(schedule::next).limit(5).anyMatch(round -> round.chore() instanceof Chore.AddFourth)).isTrue();
+
+    assertThat(Stream.generate(schedule::nextWithoutFourth).limit(3).map(Round::chore))
+        .containsExactly(new Chore.RemoveFourth(), new Chore.Nothing(), new Chore.Nothing());
+  }
+
   private static List<Round> next(Schedule schedule, int count) {
     return Stream.generate(schedule::next).limit(count).toList();
   }
