@@ -20,6 +20,7 @@ class ReportTest {
 
     Report.write(new Run("a method", findings, List.of(), Map.of(), List.of()), folder);
 
-    assertThat(folder.resolve("report.html")).content().contains("<title>Flotilla's soak has failed</title>", "&lt;script&gt;100 %", "<svg").doesNotContain("<script>");
+    assertThat(folder.resolve("report.html")).content()
+        .contains("<title>Flotilla's soak has failed</title>", "&lt;script&gt;100 %", "<svg").doesNotContain("<script>");
   }
 }
