@@ -15,7 +15,7 @@ import javax.net.ssl.SSLException;
 
 /**
  * Watches etcd's keys, and compacts the history that it has seen. After an error, it starts a new watch after the last event, as Kubernetes
- * does. jetcd's own resumption may skip events, because it continues at the revision of the response that has created the watch.
+ * does. So the check depends only on the server, and not on how jetcd resumes a watch.
  */
 final class EtcdWatcher implements AutoCloseable {
   private static final long REVISIONS_BETWEEN_COMPACTIONS = 500;
@@ -61,7 +61,7 @@ final class EtcdWatcher implements AutoCloseable {
     return versions;
   }
 
-  /** Its reads keep the connection's state known. It must run for as long as the watcher is to get events. */
+  /** Restarts the watch after an error, and compacts. Without this worker, the watcher stops at its first error. */
   Worker worker() {
     return new Worker(Service.ETCD, "watcher", 1, Duration.ofMillis(250), _ -> maintain());
   }
@@ -81,6 +81,7 @@ final class EtcdWatcher implements AutoCloseable {
       compactedRevision = seen;
       EtcdStore.await(client.getKVClient().compact(seen));
     } else {
+      // While no node answers, this read fails, and the worker backs off instead of starting watch after watch.
       EtcdStore.await(client.getKVClient().get(EtcdStore.bytes("absent")));
     }
   }
