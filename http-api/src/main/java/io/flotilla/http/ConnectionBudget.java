@@ -23,11 +23,17 @@ public record ConnectionBudget(int served, int watchers, int spare) {
   /** The buffers of TLS are three times as large as all the rest. */
   private static final int TLS_FACTOR = 4;
   private static final int SPARE_PART = 5;
+  /** A few clients with connection pools can use up a lower limit. */
+  private static final int FEW_CONNECTIONS = 100;
 
   /** Reads the wanted numbers, and lowers them if the port's {@code share} of the files is too small. */
   static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files, int share) {
     int byHeap = Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION / (hasTls ? TLS_FACTOR : 1), 2, MAX / 2);
     int served = reader.isAuto(MAX_CONNECTIONS) ? byHeap : reader.integer(MAX_CONNECTIONS, 1, MAX);
+    if (reader.isAuto(MAX_CONNECTIONS) && served < FEW_CONNECTIONS) {
+      LOG.warn("The heap allows only {} HTTP connections, because all enabled ports share it. Raise -Xmx, or set {}",
+          served, MAX_CONNECTIONS);
+    }
     int watchers = reader.isAuto(MAX_WATCHERS) ? 2 * byHeap : reader.integer(MAX_WATCHERS, 1, MAX);
     int spare = Math.min(Math.min(byHeap / 2, MAX_SPARE), share / SPARE_PART);
     int room = share - spare;

@@ -2,11 +2,18 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.settings.SettingsReader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 class ConnectionBudgetTest {
   @ParameterizedTest(name = "{0} connections, TLS {1}, {2} files")
@@ -39,5 +46,33 @@ class ConnectionBudgetTest {
 
     assertThat(files.forHttp()).isLessThanOrEqualTo(left);
     assertThat(files.forHttpBesideZooKeeper() + files.forZooKeeper()).isLessThanOrEqualTo(left);
+  }
+
+  @Test
+  void aHeapThatAllowsOnlyFewConnectionsGetsAWarningUnlessTheLimitIsExplicit() {
+    assertThat(warningsWithTls("auto", 28)).singleElement().asString().contains("only 28 HTTP connections", "-Xmx");
+    assertThat(warningsWithTls("auto", 100)).isEmpty();
+    assertThat(warningsWithTls("28", 28)).isEmpty();
+  }
+
+  private static List<String> warningsWithTls(String wanted, long countedMebibytes) {
+    SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = %s }".formatted(wanted)));
+    OpenFiles files = new OpenFiles(65536);
+    Logger log = (Logger) LoggerFactory.getLogger(ConnectionBudget.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    log.addAppender(lines);
+    log.setLevel(Level.WARN);
+    try {
+      ConnectionBudget.from(reader, true, countedMebibytes << 20, files, files.forHttp());
+    } finally {
+      log.setLevel(null);
+      log.detachAppender(lines);
+    }
+    // Other tests log at the same time.
+    String thread = Thread.currentThread().getName();
+    synchronized (lines) {
+      return lines.list.stream().filter(line -> line.getThreadName().equals(thread)).map(ILoggingEvent::getFormattedMessage).toList();
+    }
   }
 }
