@@ -176,7 +176,7 @@ class BudgetsTest {
 
     String row = "| %s MiB | %s | %s | %s | %s |".formatted(count(heapMib), count(http.maxConnections()), count(http.maxWatchers()), s3, zooKeeper);
 
-    assertThat(Files.readAllLines(Path.of("../docs/operations.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*"))).contains(row);
+    assertThat(Files.readAllLines(Path.of("../docs/connections.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*"))).contains(row);
   }
 
   @Test
