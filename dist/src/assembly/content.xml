@@ -16,6 +16,7 @@
     <file><source>../README.md</source></file>
     <file><source>../CHANGELOG.md</source></file>
     <file><source>../CONTRIBUTING.md</source></file>
+    <file><source>../SECURITY.md</source></file>
     <file><source>../LICENSE</source></file>
   </files>
   <fileSets>
