@@ -1,6 +1,6 @@
 /**
- * Transactions over several groups; {@code docs/transactions.md} explains the protocol under "How it works", and gives the path of a batch
- * through the code. {@link io.flotilla.kv.transaction.Share} divides a batch among its groups.
+ * Transactions over several groups; {@code docs/transactions.md} explains the protocol under "How it works", and
+ * {@code docs/request-paths.md} follows a batch through the code. {@link io.flotilla.kv.transaction.Share} divides a batch among its groups.
  * {@link io.flotilla.kv.transaction.Coordinator} collects their votes, and {@code Decision} turns the votes into the reply.
  * {@link io.flotilla.kv.transaction.Resolver} finishes what a dead coordinator has left. Both talk to the groups through {@code VoteClient}, and
  * neither stores anything. The groups' side is {@code store.Votes}, and {@code client.RoutedCall} repeats an attempt after a conflict.
