@@ -4,6 +4,6 @@
  *
  * <p>Start at {@link io.flotilla.cluster.node.NodeCore}. It runs on a {@link io.flotilla.cluster.node.Platform}, which is
  * a process or a simulated machine. Each {@link io.flotilla.cluster.node.Service} gets a
- * {@link io.flotilla.cluster.node.NodeContext}, and brings its state machines. docs/architecture.md shows how to add one.
+ * {@link io.flotilla.cluster.node.NodeContext}, and brings its state machines. docs/add-a-service.md shows how to add one.
  */
 package io.flotilla.cluster.node;
