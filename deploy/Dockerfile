@@ -8,14 +8,14 @@ COPY licenses /opt/flotilla/licenses
 COPY LICENSE /opt/flotilla/LICENSE
 RUN ln -s /opt/flotilla/bin/flotilla /usr/local/bin/flotilla && install -d -o 10001 -g 10001 /var/lib/flotilla
 
-# A number, so that Kubernetes can check that the user is not root.
+# A numeric UID, so that Kubernetes can verify that the user is not root.
 USER 10001:10001
 VOLUME /var/lib/flotilla
 WORKDIR /var/lib/flotilla
 
-# The heap is half of the container's memory limit. The other half is for buffers, RocksDB and the JVMs of jobs.
+# The heap is half of the container's memory limit. The other half is for buffers, RocksDB and job JVMs.
 ENV FLOTILLA_NODE_OPTIONS="-XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=0"
-# The node creates this folder so that only its owner can read it. The root of a volume is often open to others.
+# The node creates this folder so that only its owner can read it. A volume's root is often readable by others.
 ENV FLOTILLA_PERSISTENCE_DIRECTORY=/var/lib/flotilla/data
 # With these addresses, the node starts only if it has TLS or FLOTILLA_INSECURE=on.
 ENV FLOTILLA_HTTP_HOST=0.0.0.0

@@ -1,4 +1,4 @@
-# Alerting rules for Prometheus, for one cluster.
+# Prometheus alerting rules for one cluster.
 groups:
   - name: flotilla
     rules:

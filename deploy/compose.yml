@@ -7,12 +7,12 @@ name: flotilla
 x-environment: &environment
   FLOTILLA_INSECURE: "on"
   FLOTILLA_CLUSTER_INITIAL_NODES: n1=n1:7355,n2=n2:7355,n3=n3:7355
-  # The memory limit has room for the JVM of one job.
+  # The memory limit leaves room for one job JVM.
   FLOTILLA_MAPREDUCE_SLOTS: "1"
 
 x-node: &node
   image: flotilla:1.2.0
-  # Otherwise Compose would ask a registry for an image of this name.
+  # Otherwise Compose would try to pull an image of this name.
   pull_policy: never
   init: true
   restart: unless-stopped
@@ -22,7 +22,7 @@ x-node: &node
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   healthcheck:
-    # The image need not have curl.
+    # The image may not include curl.
     test:
       - CMD
       - bash

@@ -1,8 +1,8 @@
-# A nightly backup of the cluster of kubernetes.yml into a bucket of another store: see docs/backup.md.
+# A nightly backup of the cluster in kubernetes.yml to an external bucket: see docs/backup.md.
 # The secret flotilla-backup has the keys REPOSITORY, FLOTILLA_ACCESS_TOKEN, AWS_ENDPOINT_URL, AWS_REGION,
 # AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. The secret flotilla-backup-key has the key that encrypts the backups:
 #   flotilla backup key backup.key && kubectl create secret generic flotilla-backup-key --from-file=backup.key
-# A lost key is a lost backup, so keep a copy outside the cluster.
+# Without the key, the backups cannot be restored, so keep a copy outside the cluster.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -12,7 +12,7 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      # A further attempt uses the packs of the failed one.
+      # A retry reuses the packs of the failed attempt.
       backoffLimit: 2
       template:
         spec:
@@ -56,6 +56,6 @@ spec:
                 items: [{ key: ca.crt, path: ca.crt }]
             - name: key
               secret: { secretName: flotilla-backup-key }
-            # It holds the backup's file and two packs until they are uploaded.
+            # Holds the backup file and two packs until they are uploaded.
             - name: tmp
               emptyDir: {}

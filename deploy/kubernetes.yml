@@ -1,6 +1,6 @@
 # Three nodes with TLS and access control. They need the secret flotilla-tls: see docs/deploy.md.
 
-# Gives each pod a name that outlives its IP address.
+# Gives each pod a stable DNS name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -16,7 +16,7 @@ spec:
     - { name: shuffle, port: 7356 }
     - { name: links, port: 7357 }
 ---
-# For clients of the REST API. It has only the nodes that pass the readinessProbe.
+# For REST clients. It routes only to nodes that pass the readinessProbe.
 apiVersion: v1
 kind: Service
 metadata:
@@ -26,7 +26,7 @@ spec:
   ports:
     - { name: https, port: 8080, targetPort: https }
 ---
-# A group of three replicas keeps its majority if one node is away.
+# A group of three replicas keeps its majority if one node is down.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -54,14 +54,14 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: flotilla }
     spec:
-      # Otherwise Kubernetes sets variables such as FLOTILLA_API_PORT, and the node warns of each.
+      # Otherwise Kubernetes sets variables such as FLOTILLA_API_PORT, and the node warns about each.
       enableServiceLinks: false
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 90
       securityContext:
         runAsNonRoot: true
         fsGroup: 10001
-        # Otherwise each start would open the data folder and the local token to the group.
+        # Otherwise each start would make the data folder and the local token group-accessible.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
       affinity:
@@ -87,13 +87,13 @@ spec:
             - { name: FLOTILLA_REMOTING_HOST, value: "$(POD).$(DOMAIN)" }
             - { name: FLOTILLA_MAPREDUCE_SHUFFLE_HOST, value: "$(POD).$(DOMAIN)" }
             - { name: FLOTILLA_HTTP_ADVERTISED_URL, value: "https://$(POD).$(DOMAIN):8080" }
-            # Keep this list if you add replicas. Further pods join through these nodes.
+            # Keep this list if you add replicas. Additional pods join through these nodes.
             - name: FLOTILLA_CLUSTER_INITIAL_NODES
               value: >-
                 flotilla-0=flotilla-0.$(DOMAIN):7355,
                 flotilla-1=flotilla-1.$(DOMAIN):7355,
                 flotilla-2=flotilla-2.$(DOMAIN):7355
-            # Turn this off once the cluster is ready. Otherwise pods that have all lost their volumes would found an empty one.
+            # Disable this once the cluster is ready. Otherwise pods that have all lost their volumes would bootstrap an empty one.
             - { name: FLOTILLA_CLUSTER_BOOTSTRAP, value: "on" }
             - { name: FLOTILLA_ACCESS, value: "on" }
             - { name: FLOTILLA_HTTP_TLS_CERTIFICATE, value: /etc/flotilla/tls.crt }
@@ -102,7 +102,7 @@ spec:
             - { name: FLOTILLA_REMOTING_TLS_KEY, value: /etc/flotilla/tls.key }
             - { name: FLOTILLA_REMOTING_TLS_CA, value: /etc/flotilla/ca.crt }
             - { name: FLOTILLA_LOG_FORMAT, value: json }
-            # The memory limit has room for the JVM of one job.
+            # The memory limit leaves room for one job JVM.
             - { name: FLOTILLA_MAPREDUCE_SLOTS, value: "1" }
             - { name: FLOTILLA_ENDPOINT, value: "https://localhost:8080" }
           ports:
@@ -110,7 +110,7 @@ spec:
             - { name: remoting, containerPort: 7355 }
             - { name: shuffle, containerPort: 7356 }
             - { name: links, containerPort: 7357 }
-          # No limit for the processor, because a throttled leader misses its heartbeats.
+          # No CPU limit, because a throttled leader misses its heartbeats.
           resources:
             requests: { cpu: "1", memory: 2Gi }
             limits: { memory: 2Gi }
@@ -130,7 +130,7 @@ spec:
             httpGet: { scheme: HTTPS, port: https, path: /readyz/traffic }
             periodSeconds: 5
             timeoutSeconds: 5
-          # The Service sends requests to a deleted pod for some more seconds. SIGTERM comes after this pause.
+          # The Service keeps routing to a terminating pod for a few seconds. SIGTERM comes after this pause.
           lifecycle:
             preStop:
               exec: { command: [sleep, "10"] }
