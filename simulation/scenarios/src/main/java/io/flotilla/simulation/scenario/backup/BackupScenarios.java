@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One scenario for each rule of the write freeze, and for each failure in {@code docs/backup.md}. */
+/** One scenario for each rule of the write freeze, and for each failure in {@code docs/backup-reference.md}. */
 public final class BackupScenarios {
   private static final UUID OTHER = new UUID(2, 2);
   private static final String MOVED = "04";
