@@ -2,6 +2,8 @@
 
 import { byNumber } from './format.js';
 
+const STEPS_BEFORE_BROKEN_LAW = 30;
+
 export class Replay {
   constructor(text) {
     [this.run, ...this.records] = text.trim().split('\n').map(parse);
@@ -19,6 +21,7 @@ export class Replay {
       states.forEach((state, i) => state.before = states[i - 1]);
     }
     this.faults = ofType('fault').filter(({ text }) => /^(crash|cut|disconnect|pause) /.test(text));
+    [this.cue] = ofType('cue');
     const active = new Set(this.records.flatMap(({ from, to, node }) => [from, to, node]));
     this.run.nodes = this.run.nodes.filter(node => active.has(node)).sort(byNumber);
     // A client has no replica, and gets only replies. These name no service.
@@ -26,6 +29,12 @@ export class Replay {
     this.servers = this.run.nodes.filter(node => serving.has(node));
     this.clients = this.run.nodes.filter(node => !serving.has(node));
     this.#rewind();
+  }
+
+  /** A run that breaks a law opens shortly before that: at its cue, if the scenario gives one. */
+  get openingStep() {
+    if (this.end.outcome !== 'law') return 0;
+    return this.cue?.step ?? Math.max(0, this.end.step - STEPS_BEFORE_BROKEN_LAW);
   }
 
   #rewind() {

@@ -29,7 +29,8 @@ class Player {
         seed: parameters.get('seed') ?? '1',
         faults: parameters.get('faults') || null,
       };
-      this.loading = this.load(request(`run?${query(this.run)}`, { signal }), Number(parameters.get('step')) || 0);
+      const step = parameters.has('step') ? Number(parameters.get('step')) || 0 : undefined;
+      this.loading = this.load(request(`run?${query(this.run)}`, { signal }), step);
     }
     document.addEventListener('keydown', event => this.onKey(event), { signal });
   }
@@ -38,7 +39,7 @@ class Player {
   async load(source, step) {
     try {
       this.replay = new Replay(await (await source).text());
-      this.replay.seek('step', step);
+      this.replay.seek('step', step ?? this.replay.openingStep);
       this.group = this.replay.groups.includes(this.group) ? this.group : this.replay.groups[0];
       this.problem = null;
     } catch (error) {
@@ -116,7 +117,7 @@ class Player {
       onchange: ({ target: { files: [chosen] } }) => {
         if (!chosen) return;
         this.run = null;
-        this.load(chosen, 0).then(this.refresh);
+        this.load(chosen).then(this.refresh);
       },
     });
   }
@@ -157,9 +158,11 @@ class Player {
     const onScrub = nanos => this.stopAt(() => replay.seek('nanos', nanos));
     const tools = field('Messages', 'messages',
       { type: 'checkbox', checked: this.showsMessages, ...this.setting('showsMessages', 'checked') });
-    return [html.section({ class: 'card stack' }, this.controls(replay), timeline(replay, this.group, onScrub)),
+    const isBroken = replay.end.outcome === 'law';
+    return [isBroken && outcomeOf(replay.end), replay.cue && cueOf(replay.cue),
+      html.section({ class: 'card stack' }, this.controls(replay), timeline(replay, this.group, onScrub)),
       html.div({ class: 'columns' },
-        html.div({ class: 'stack' }, stage(replay, this.group, onPick), outcomeOf(replay.end)),
+        html.div({ class: 'stack' }, stage(replay, this.group, onPick), !isBroken && outcomeOf(replay.end)),
         html.div({ class: 'stack' }, logs(replay, this.group),
           card({ title: 'Latest events', tools }, latestEvents(replay, this.showsMessages))))];
   }
@@ -175,6 +178,9 @@ class Player {
         marked('quiet', ` · step ${count(replay.step)} of ${count(replay.end.step)}`)));
   }
 }
+
+const cueOf = ({ step, description }) =>
+  notice('quiet', html.strong(`What to watch from step ${count(step)}`), html.p(description));
 
 function outcomeOf({ outcome, law, detail, hash }) {
   const [tone, title] = {

@@ -39,13 +39,15 @@ public final class GroupWatch {
 
   private final World world;
   private final String group;
-  private final List<Law> laws;
   private final Map<PeerId, RaftState> states = new TreeMap<>();
   private final Map<Place, Long> positions = new HashMap<>();
   private final Map<Long, byte[]> commands = new HashMap<>();
   private final Map<PeerId, Long> appliedPositions = new TreeMap<>();
   private final Map<PeerId, Integer> starts = new HashMap<>();
   private final IdentityHashMap<byte[], CompletableFuture<Optional<Accepted>>> offered = new IdentityHashMap<>();
+  private List<Law> laws;
+  private boolean defersBrokenLaws;
+  private Optional<LawBroken> deferred = Optional.empty();
   private long committedIndex;
 
   public GroupWatch(World world, String group, List<Law> laws) {
@@ -200,7 +202,7 @@ public final class GroupWatch {
         law.stepped(stepped);
       }
     } catch (AssertionError broken) {
-      world.fail(new LawBroken(current.getClass().getSimpleName(), broken));
+      onBroken(current, broken);
     }
   }
 
@@ -209,8 +211,31 @@ public final class GroupWatch {
       try {
         toLaw.accept(law);
       } catch (AssertionError broken) {
-        world.fail(new LawBroken(law.getClass().getSimpleName(), broken));
+        onBroken(law, broken);
       }
+    }
+  }
+
+  private void onBroken(Law law, AssertionError how) {
+    LawBroken broken = new LawBroken(law.getClass().getSimpleName(), how);
+    if (!defersBrokenLaws) {
+      world.fail(broken);
+    } else if (deferred.isEmpty()) {
+      deferred = Optional.of(broken);
+      laws = List.of();   // each law assumes that all laws have held so far
+    }
+  }
+
+  /** Lets the run continue after a {@link Law} is broken, to show the consequences. Call {@link #throwIfLawBroken} at its end. */
+  public void deferBrokenLaws() {
+    defersBrokenLaws = true;
+  }
+
+  /** Fails the run with the first broken law that was deferred, if there is one. */
+  public void throwIfLawBroken() {
+    if (deferred.isPresent()) {
+      world.fail(deferred.get());
+      throw deferred.get();
     }
   }
 

@@ -15,6 +15,7 @@ import io.flotilla.raft.Timer;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
+import io.flotilla.simulation.scenario.Cue;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.world.Node;
@@ -101,7 +102,8 @@ public final class Recording implements Observer {
 
   @Override
   public void onEvent(String text) {
-    add(fields("type", "fault", "text", text, "description", Sentences.ofEvent(text)));
+    add(Cue.in(text).map(cue -> fields("type", "cue", "text", text, "description", cue))
+        .orElseGet(() -> fields("type", "fault", "text", text, "description", Sentences.ofEvent(text))));
   }
 
   @Override

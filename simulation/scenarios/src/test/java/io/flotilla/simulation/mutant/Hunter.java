@@ -40,7 +40,15 @@ final class Hunter implements AutoCloseable {
   }
 
   Finding play(Mutant mutant) throws IOException {
-    files.write(mutant.file() + "\n");
+    return ask(mutant.file(), mutant);
+  }
+
+  Finding playLesson(Mutant mutant) throws IOException {
+    return ask(MutantHunt.LESSON + mutant.file(), mutant);
+  }
+
+  private Finding ask(String request, Mutant mutant) throws IOException {
+    files.write(request + "\n");
     files.flush();
     for (String line = findings.readLine(); line != null; line = findings.readLine()) {
       if (line.startsWith(Finding.MARK)) {

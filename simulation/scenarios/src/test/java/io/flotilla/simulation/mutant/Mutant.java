@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,9 +26,10 @@ import java.util.Set;
  * @param laws the laws that may detect it. One of them is enough
  * @param firstSeed the first seed to play. A seed that is known to detect the mutant saves time, and changes nothing else
  * @param seeds the number of runs in which the mutant must be detected
+ * @param lesson the id of a short scenario that shows the harm. {@code simulation/mutant} plays it instead of the hunt
  */
 record Mutant(String area, String name, String pitfall, String source, String find, String put, String hunt, Set<String> laws,
-    long firstSeed, int seeds) {
+    long firstSeed, int seeds, Optional<String> lesson) {
   /** Tests run in the folder of their module. */
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   static final String FOLDER = "simulation/scenarios/src/test/resources/mutants";
@@ -61,7 +63,8 @@ record Mutant(String area, String name, String pitfall, String source, String fi
     });
     return new Mutant(area, name, header.get("pitfall"), header.get("source"), text.substring(find + FIND.length(), put).stripTrailing(),
         text.substring(put + PUT.length()).stripTrailing(), header.get("hunt"), Set.of(header.get("laws").split(", ")),
-        Long.parseLong(header.getOrDefault("first-seed", "1")), Integer.parseInt(header.get("seeds")));
+        Long.parseLong(header.getOrDefault("first-seed", "1")), Integer.parseInt(header.get("seeds")),
+        Optional.ofNullable(header.get("lesson")));
   }
 
   /** The path of the mutant's own file, relative to the root of the repository. */
@@ -70,8 +73,16 @@ record Mutant(String area, String name, String pitfall, String source, String fi
   }
 
   Scenario scenario() {
-    return Scenarios.find(hunt)
-        .orElseThrow(() -> new IllegalArgumentException("mutant %s: there is no scenario %s".formatted(name, hunt)));
+    return scenario(hunt);
+  }
+
+  Scenario lessonScenario() {
+    return scenario(lesson.orElseThrow());
+  }
+
+  private Scenario scenario(String id) {
+    return Scenarios.find(id)
+        .orElseThrow(() -> new IllegalArgumentException("mutant %s: there is no scenario %s".formatted(name, id)));
   }
 
   /** Returns the source with this change. */

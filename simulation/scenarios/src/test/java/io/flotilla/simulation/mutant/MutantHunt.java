@@ -17,6 +17,9 @@ import java.util.concurrent.Executors;
  * This is a separate program, because mutants replace classes of its JVM.
  */
 public final class MutantHunt {
+  /** Precedes a file to play the mutant's lesson instead of its hunt. */
+  static final String LESSON = "lesson ";
+
   private static final Executor PLAYER = Executors.newSingleThreadExecutor(Kernel.threads());
 
   private MutantHunt() {}
@@ -34,21 +37,24 @@ public final class MutantHunt {
 
   private static void huntAll(BufferedReader files) throws IOException, ClassNotFoundException, UnmodifiableClassException {
     Implant implant = new Implant();
-    for (String file = files.readLine(); file != null; file = files.readLine()) {
-      System.out.println(implantAndHunt(implant, Mutant.read(Mutant.REPOSITORY.resolve(file))).line());
+    for (String line = files.readLine(); line != null; line = files.readLine()) {
+      boolean isLesson = line.startsWith(LESSON);
+      Mutant mutant = Mutant.read(Mutant.REPOSITORY.resolve(isLesson ? line.substring(LESSON.length()) : line));
+      System.out.println(implantAndHunt(implant, mutant, isLesson).line());
       System.out.flush();
     }
   }
 
-  private static Finding implantAndHunt(Implant implant, Mutant mutant)
+  private static Finding implantAndHunt(Implant implant, Mutant mutant, boolean isLesson)
       throws IOException, ClassNotFoundException, UnmodifiableClassException {
-    Scenario scenario = mutant.scenario();   // first, so that no mutant is active while the scenarios are created
+    // First, so that no mutant is active while the scenarios are created.
+    Scenario scenario = isLesson ? mutant.lessonScenario() : mutant.scenario();
     try {
       implant.switchTo(mutant, Mutant.REPOSITORY);
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return Finding.none(0, "cannot be applied: " + e.getMessage());
     }
-    return hunt(mutant, scenario);
+    return isLesson ? CompletableFuture.supplyAsync(() -> LessonRun.of(scenario), PLAYER).join() : hunt(mutant, scenario);
   }
 
   private static Finding hunt(Mutant mutant, Scenario scenario) {

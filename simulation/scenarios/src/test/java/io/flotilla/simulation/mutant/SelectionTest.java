@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,6 @@ class SelectionTest {
   }
 
   private static Mutant mutant(String name, String source) {
-    return new Mutant("store", name, "", source, "", "", "", Set.of(), 1, 1);
+    return new Mutant("store", name, "", source, "", "", "", Set.of(), 1, 1, Optional.empty());
   }
 }

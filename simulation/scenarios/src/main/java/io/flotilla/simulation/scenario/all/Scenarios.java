@@ -43,6 +43,7 @@ import io.flotilla.simulation.scenario.raft.NarrowLinkScenarios;
 import io.flotilla.simulation.scenario.raft.NetworkScenarios;
 import io.flotilla.simulation.scenario.raft.QuorumPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.RaftElectionScenarios;
+import io.flotilla.simulation.scenario.raft.RaftLessons;
 import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
@@ -70,7 +71,7 @@ public final class Scenarios {
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(), RecoveryScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
-      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(),
+      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
