@@ -26,10 +26,10 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "bench", mixinStandardHelpOptions = true, subcommands = {FailoverCommand.class, MovesCommand.class},
     description = "Sends load to a cluster and measures throughput and latency.",
-    footer = {"", "Without --rate, each connection starts its next operation when the last one ends (closed loop). With --rate, operations",
+    footer = {"", "Without --rate, each connection starts its next operation when the previous one completes (closed loop). With --rate, operations",
       "start at fixed times (open loop), and latency counts from the time at which an operation should have started.",
       "With access control, set FLOTILLA_ACCESS_TOKEN to a token that may write the prefix bench-.",
-      "With --s3, endpoints and key are found as by 'flotilla files'. The objects stay in the bucket.",
+      "With --s3, endpoints and credentials are resolved as for 'flotilla files'. The objects stay in the bucket.",
       "Exit status: 0 success, 1 no operation succeeded in a measurement, 2 wrong usage."})
 public final class BenchCommand implements Callable<Integer>, Subcommand {
   /** The client that sends the operations. */
@@ -81,7 +81,7 @@ public final class BenchCommand implements Callable<Integer>, Subcommand {
   private String bucket;
 
   @Option(names = "--server-pids", split = ",", paramLabel = "PID",
-      description = "with --json: also print the processor time that these processes use for an operation")
+      description = "with --json: also print the CPU time that these processes use per operation")
   private List<Long> serverPids = List.of();
 
   @Option(names = "--connections", split = ",", defaultValue = "64", paramLabel = "N",
@@ -111,7 +111,7 @@ public final class BenchCommand implements Callable<Integer>, Subcommand {
   private Duration prime;
 
   @Option(names = "--warmup", defaultValue = "3s", converter = DurationOption.class,
-      description = "load before each measurement that is not counted (default: ${DEFAULT-VALUE})")
+      description = "unmeasured load before each measurement (default: ${DEFAULT-VALUE})")
   private Duration warmup;
 
   @Option(names = "--duration", defaultValue = "8s", converter = DurationOption.class,

@@ -26,7 +26,7 @@ final class FailoverCommand implements Callable<Integer> {
   private boolean registers;
 
   @Option(names = "--warmup", defaultValue = "0s", converter = DurationOption.class,
-      description = "writes before the run that are not counted; a message says when they end (default: ${DEFAULT-VALUE})")
+      description = "unmeasured writes before the run; a message marks their end (default: ${DEFAULT-VALUE})")
   private Duration warmup;
 
   @Option(names = "--duration", defaultValue = "15s", converter = DurationOption.class,

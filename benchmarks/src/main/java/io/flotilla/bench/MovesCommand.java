@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla bench moves}. */
 @Command(name = "moves", mixinStandardHelpOptions = true,
-    description = "Moves shards while clients write to them, and measures how long a key is not available. Needs at least two groups.")
+    description = "Moves shards while clients write to them, and measures how long a key is unavailable. Needs at least two groups.")
 final class MovesCommand implements Callable<Integer> {
   private static final int MAX_MOVES = 10_000;
 

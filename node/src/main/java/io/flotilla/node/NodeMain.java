@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
  * could not start, or stopped because of a failure; the last line on standard error states the reason. 2: wrong usage.
  */
 @Command(name = "node", mixinStandardHelpOptions = true, description = "Runs one node in the foreground, for real deployments.",
-    footer = {"", "application.conf lists and explains all keys. Each has an environment variable: flotilla.http.port is",
+    footer = {"", "application.conf lists and explains all settings. Each has an environment variable: flotilla.http.port is",
       "FLOTILLA_HTTP_PORT. Lists of nodes are written as n1=HOST:PORT,n2=HOST:PORT.",
       "Arguments override variables, variables override FILE, and FILE overrides the defaults.",
       "Exit status: 143 or 130 stopped by SIGTERM or Ctrl-C, 1 failed, 2 wrong usage."})
@@ -53,7 +53,7 @@ public final class NodeMain implements Callable<Integer> {
   @Option(names = "--insecure", description = "listen beyond loopback without TLS (flotilla.insecure = on)")
   private boolean insecure;
 
-  @Option(names = "-D", paramLabel = "KEY=VALUE", description = "set a configuration key (flotilla.… or pekko.…)")
+  @Option(names = "-D", paramLabel = "KEY=VALUE", description = "override a setting (flotilla.… or pekko.…)")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   private final List<ServiceFrontend.Factory> moreServices;

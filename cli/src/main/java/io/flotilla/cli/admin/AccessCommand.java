@@ -38,14 +38,14 @@ public final class AccessCommand {
     @Option(names = "--operate", description = "see and change shards, groups and nodes")
     private boolean operate;
 
-    @Option(names = "--jobs", description = "run built-in jobs on the name's own prefixes and in flotilla.mapreduce.folders")
+    @Option(names = "--jobs", description = "run built-in jobs on the user's own prefixes and in flotilla.mapreduce.folders")
     private boolean jobs;
 
     @Option(names = "--admin", description = "everything, including this command and jobs from a jar")
     private boolean admin;
   }
 
-  @Command(name = "list", description = "Shows the names with their permissions and the ids of their tokens.")
+  @Command(name = "list", description = "Lists the users with their permissions and token ids.")
   void list(@Mixin AdminRequests cluster) throws IOException {
     JsonNode access = cluster.send(Request.get(path("access")));
     Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
@@ -54,7 +54,7 @@ public final class AccessCommand {
     cluster.print(access, table.text() + (access.path("accessControl").asBoolean() ? "" : "\nThis node checks no names: flotilla.access is not on."));
   }
 
-  @Command(name = "add", description = "Adds a name, or replaces its permissions.")
+  @Command(name = "add", description = "Adds a user, or replaces its permissions.")
   void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name, @Mixin PermissionOptions may,
       @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken) throws IOException {
     JsonNode added = Endpoints.ok(cluster.ofNames().send(Request.json("PUT", path("access", name),
@@ -69,7 +69,7 @@ public final class AccessCommand {
     }
   }
 
-  @Command(name = "remove", description = "Removes a name with its tokens. Its certificates no longer work either.")
+  @Command(name = "remove", description = "Removes a user and its tokens. Its certificates no longer work either.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
     DatedChange change = cluster.ofNames();
     if (!change.state().path("names").findValuesAsText("name").contains(name)) { // The node could take the request for a repeated one.
@@ -90,7 +90,7 @@ public final class AccessCommand {
     cluster.warnIfOpen();
   }
 
-  @Command(name = "revoke", description = "Ends an S3 key, or a token with its logins and watches.")
+  @Command(name = "revoke", description = "Revokes an S3 key, or a token with its logins and watches.")
   void revoke(@Mixin AdminRequests cluster,
       @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET, or the access key id") String id) throws IOException {
     DatedChange change = cluster.ofNames();

@@ -17,19 +17,19 @@ import picocli.CommandLine.Mixin;
 
 /** {@code flotilla balance}: the planner's plan. */
 @Command(name = "balance", preprocessor = AdminRequests.ShowByDefault.class,
-    description = "Shows what the cluster will move and why, and turns the balancing on or off.")
+    description = "Shows what the cluster will move and why, and enables or disables balancing.")
 public final class BalanceCommand {
-  @Command(name = "status", description = "Shows the planned changes. While the balancing is off, this is a dry run.")
+  @Command(name = "status", description = "Shows the planned changes. While balancing is disabled, this is a dry run.")
   void status(@Mixin AdminRequests cluster) throws IOException {
     print(cluster, cluster.send(Request.get(path("balance"))));
   }
 
-  @Command(name = "on", description = "Lets the cluster spread replicas, shards and leaders by itself.")
+  @Command(name = "on", description = "Enables automatic balancing of replicas, shards and leaders.")
   void on(@Mixin AdminRequests cluster) throws IOException {
     print(cluster, cluster.begin(Request.json("PUT", path("balance"), Map.of("enabled", true))));
   }
 
-  @Command(name = "off", description = "Stops the balancing. The cluster still drains and repairs nodes, and empties groups that are removed.")
+  @Command(name = "off", description = "Disables balancing. The cluster still drains and repairs nodes, and empties groups that are removed.")
   void off(@Mixin AdminRequests cluster) throws IOException {
     print(cluster, cluster.begin(Request.json("PUT", path("balance"), Map.of("enabled", false))));
   }

@@ -38,7 +38,7 @@ public final class GroupsCommand {
 
   @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
-      @Option(names = "--delete-data", description = "remove the group of a service or an application, and delete all its data for good")
+      @Option(names = "--delete-data", description = "remove the group of a service or an application, and permanently delete all its data")
       boolean deleteData) throws IOException {
     Request removal = Request.of("DELETE", path("groups", group) + (deleteData ? "?deleteData=true" : ""));
     DatedChange change = cluster.ofRegistry();
@@ -50,7 +50,8 @@ public final class GroupsCommand {
     cluster.print(cluster.complete(change, removal), group + " is removed.");
   }
 
-  @Command(name = "members", description = "Pins a group to these members. Returns once they are in force. After Ctrl-C, the change continues.")
+  @Command(name = "members",
+      description = "Pins a group to these members. Returns once the membership has changed. After Ctrl-C, the change continues.")
   void members(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
       @Option(names = "--voters", required = true, split = ",", paramLabel = "NODE", description = "nodes that vote") List<String> voters,
       @Option(names = "--learners", split = ",", paramLabel = "NODE", description = "nodes that only hold a copy") List<String> learners)
@@ -64,7 +65,7 @@ public final class GroupsCommand {
     cluster.print(cluster.beginOnce(Request.of("DELETE", path("groups", group, "pin"))), group + " is not pinned.");
   }
 
-  @Command(name = "transfer", description = "Transfers a group's leadership to a node. The balancing may move it again.")
+  @Command(name = "transfer", description = "Transfers a group's leadership to a node. Balancing may move it again.")
   void transfer(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "NODE") String node)
       throws IOException {
     cluster.print(cluster.begin(Request.json("POST", path("groups", group, "leader"), Map.of("node", node))), "%s leads %s.".formatted(node, group));

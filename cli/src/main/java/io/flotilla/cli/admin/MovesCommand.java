@@ -13,9 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code flotilla moves}: the moves of shards. */
-@Command(name = "moves", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and cancels moves of shards.")
+@Command(name = "moves", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and cancels shard moves.")
 public final class MovesCommand {
-  @Command(name = "list", description = "Shows the moves in progress, the last 100 that have ended, and the planned ones.")
+  @Command(name = "list", description = "Shows the moves in progress, the last 100 finished ones, and the planned ones.")
   void list(@Mixin AdminRequests cluster) throws IOException {
     JsonNode moves = cluster.send(Request.get(path("moves")));
     Tables table = new Tables("MOVE", "SHARD", "FROM", "TO", "PHASE", "COPIED", "PAUSE", "REASON");

@@ -35,7 +35,7 @@ public final class NodesCommand {
     cluster.print(nodes, table.text());
   }
 
-  @Command(name = "drain", description = "Moves all replicas and chunks away from a node. After Ctrl-C, the drain continues; 'resume' ends it.")
+  @Command(name = "drain", description = "Moves all replicas and chunks away from a node. After Ctrl-C, the drain continues; 'resume' cancels it.")
   void drain(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--detach", description = "return as soon as the drain has begun") boolean detach) throws IOException, InterruptedException {
     cluster.beginOnce(Request.of("POST", path("nodes", id, "drain") + "?wait=0s"));
@@ -65,7 +65,7 @@ public final class NodesCommand {
     return chunks.asLong() == 0 ? "" : ", and %s %s of files".formatted(chunks, chunks.asLong() == 1 ? "chunk" : "chunks");
   }
 
-  @Command(name = "pause", description = "Keeps a node's replicas even if it is silent, for example during maintenance.")
+  @Command(name = "pause", description = "Keeps a node's replicas even if it is down, for example during maintenance.")
   void pause(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--for", required = true, paramLabel = "TIME", description = "how long, such as 30m or 2h") String time) throws IOException {
     printState(cluster, cluster.beginOnce(Request.json("POST", path("nodes", id, "pause"), Map.of("for", time))));

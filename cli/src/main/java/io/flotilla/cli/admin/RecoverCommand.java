@@ -32,10 +32,10 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla recover}: lets the surviving half of a cluster go on alone. */
 @Command(name = "recover",
-    description = {"Brings back the groups that have lost half of their voters, with every acknowledged write.",
-      "The named nodes must be silent, and all others must answer."},
+    description = {"Recovers the groups that have lost half of their voters, with every acknowledged write.",
+      "The listed nodes must be down, and all others must be reachable."},
     footer = {"", RecoverCommand.DANGER, "",
-      "After a crash or Ctrl-C, repeat the command. The exit status is 1 if a group has lost more than half. See docs/availability.md."})
+      "After a crash or Ctrl-C, rerun the command. The exit status is 1 if a group has lost more than half. See docs/availability.md."})
 public final class RecoverCommand implements Callable<Integer> {
   static final String DANGER = "Never run this on both halves of a cluster: that makes two clusters, which cannot be merged.";
   private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);

@@ -12,8 +12,8 @@ import picocli.CommandLine.Mixin;
 
 /** {@code flotilla restored}: the last step of going back to copies of the data folders. */
 @Command(name = "restored",
-    description = "Raises all revisions after you have put back copies of the data folders, so that tokens and ids of "
-        + "watches do not repeat. 'backup restore' does this by itself. ZooKeeper's zxids are not raised.")
+    description = "Raises all revisions after you have restored copies of the data folders, so that lock tokens and watch ids are"
+        + " not reused. 'backup restore' does this automatically. ZooKeeper's zxids are not raised.")
 public final class RestoredCommand implements Callable<Integer> {
   @Mixin
   private AdminRequests cluster;

@@ -42,14 +42,14 @@ public final class ShardsCommand {
     print(cluster, cluster.beginOnce(Request.of("DELETE", path("shards", shard, "pin"))));
   }
 
-  @Command(name = "split", description = "Divides a shard into two. Nothing is copied: both are in its group at first.")
+  @Command(name = "split", description = "Splits a shard in two. Nothing is copied: both are in its group at first.")
   void split(@Mixin AdminRequests cluster, @Parameters(paramLabel = "SHARD") String shard,
       @Option(names = "--at", paramLabel = "KEY", description = "first key of the second shard (default: in the middle)") String at)
       throws IOException {
     print(cluster, cluster.beginOnce(Request.json("POST", path("shards", shard, "split"), at == null ? Map.of() : Map.of("at", at))));
   }
 
-  @Command(name = "merge", description = "Unites a shard with the next one, which must be in the same group.")
+  @Command(name = "merge", description = "Merges a shard with the next one, which must be in the same group.")
   void merge(@Mixin AdminRequests cluster, @Parameters(paramLabel = "SHARD") String shard,
       @Parameters(paramLabel = "NEXT", arity = "0..1", description = "merge only if this is the next shard") String next) throws IOException {
     print(cluster, cluster.beginOnce(Request.json("POST", path("shards", shard, "merge"), next == null ? Map.of() : Map.of("with", next))));

@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
       "Converts the data of a stopped cluster if it has format 1."},
     footer = {"", "To upgrade, restart one node after another with the new version. Then run 'flotilla upgrade finish'. "
         + "If Java clients of level 1 are connected, stop the nodes of level 1 with 'kill -9'; see docs/upgrade.md.", "",
-      "In a conversion, every key keeps its value, version and revision. The old folders stay beside the new ones, as "
-          + "NAME.format-1. After a crash or Ctrl-C, repeat the command."})
+      "In a conversion, every key keeps its value, version and revision. The old folders stay next to the new ones, as "
+          + "NAME.format-1. After a crash or Ctrl-C, rerun the command."})
 public final class UpgradeCommand implements Callable<Integer> {
   private static final String PATH = AdminRequests.path("cluster", "upgrade");
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
@@ -71,8 +71,8 @@ public final class UpgradeCommand implements Callable<Integer> {
     return 0;
   }
 
-  @Command(name = "finish", description = {"Raises the cluster's level, once all nodes run the new version. This turns the new features on.",
-    "Afterwards no node can go back to the older version. The command may be repeated."})
+  @Command(name = "finish", description = {"Raises the cluster's level, once all nodes run the new version. This enables the new features.",
+    "Afterwards no node can be downgraded. The command is idempotent."})
   void finish(@Mixin AdminRequests requests) throws IOException, InterruptedException {
     if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
       throw new ParameterException(spec.commandLine(), "options must follow 'finish'"); // Otherwise another cluster could be raised.

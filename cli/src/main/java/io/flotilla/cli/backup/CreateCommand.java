@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup create}. */
 @Command(name = "create", description = "Saves the data of all services, while the cluster runs. Needs admin.",
-    footer = {"", "Only a repository can hold the files. Each backup there copies only the bytes that the last one lacks.", "",
+    footer = {"", "Only a repository can hold file data. Backups there are incremental.", "",
       "Examples:",
       "  flotilla backup create /mnt/backups/shop/",
       "  flotilla backup create s3://backups/shop --s3-endpoint https://s3.example.com",
@@ -65,19 +65,19 @@ final class CreateCommand implements Callable<Integer> {
   private boolean withSecrets;
 
   @Option(names = "--without", split = ",", paramLabel = "PART", converter = PartName.class,
-      description = "leave out " + Parts.HELP)
+      description = "exclude " + Parts.HELP)
   private Set<String> without = new TreeSet<>();
 
-  @Option(names = "--keys-only", description = "leave out all your own state machines and services")
+  @Option(names = "--keys-only", description = "exclude all your own state machines and services")
   private boolean keysOnly;
 
-  @Option(names = "--without-tree", description = "leave out ZooKeeper's tree")
+  @Option(names = "--without-tree", description = "exclude ZooKeeper's tree")
   private boolean withoutTree;
 
-  @Option(names = "--without-etcd", description = "leave out etcd's keys")
+  @Option(names = "--without-etcd", description = "exclude etcd's keys")
   private boolean withoutEtcd;
 
-  @Option(names = "--full", description = "copy all files again, as after damage to the repository")
+  @Option(names = "--full", description = "copy all file data again, for example after damage to the repository")
   private boolean isFull;
 
   @Option(names = "--json", description = "print JSON")

@@ -33,8 +33,8 @@ public final class FoundingRestore implements Closeable {
   }
 
   @Option(names = "--restore", paramLabel = "PLACE",
-      description = "found the cluster from a backup in this repository or file, with the services that it needs. "
-          + "No client is served until that has ended")
+      description = "bootstrap the cluster from a backup in this repository or file, with the services that it needs. "
+          + "No client is served until the restore completes")
   private String place;
 
   @Mixin

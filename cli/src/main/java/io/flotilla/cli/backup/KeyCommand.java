@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup key}. */
-@Command(name = "key", description = "Makes a new key for encrypted backups. Needs no cluster.",
+@Command(name = "key", description = "Generates an encryption key for backups. Needs no cluster.",
     footer = {"", "A lost key is a lost backup, so keep a copy apart from the cluster and from the backups.",
       "", "Example:", "  flotilla backup key shop.key", "  flotilla backup create /mnt/backups/shop/ --key-file shop.key"})
 final class KeyCommand implements Callable<Integer> {

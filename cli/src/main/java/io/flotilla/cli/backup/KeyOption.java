@@ -18,7 +18,7 @@ final class KeyOption {
   private static final String VARIABLE = "FLOTILLA_BACKUP_KEY_FILE";
 
   @Option(names = "--key-file", paramLabel = "FILE",
-      description = "the key of encrypted backups, as 'backup key' or age-keygen makes it (default: $" + VARIABLE + ")")
+      description = "the backup encryption key, from 'backup key' or age-keygen (default: $" + VARIABLE + ")")
   private String named;
 
   /** The file is read only once, because it may be a pipe. */

@@ -28,11 +28,11 @@ import picocli.CommandLine.Spec;
 /** Turns the argument that names a backup into a file or a repository. */
 public final class PlaceOptions {
   @Option(names = "--s3-endpoint", converter = S3Endpoint.class, split = ",", paramLabel = "URL",
-      description = "the store of a repository at s3:// (default: $AWS_ENDPOINT_URL). Its key comes from $AWS_ACCESS_KEY_ID and "
+      description = "the S3 endpoint of a repository at s3:// (default: $AWS_ENDPOINT_URL). Its credentials come from $AWS_ACCESS_KEY_ID and "
           + "$AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and its region from $AWS_REGION")
   private List<URI> endpoints = List.of();
 
-  @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for that store")
+  @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the CA certificates to trust for that store")
   private Path authorities;
 
   @Mixin

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla backup restore}. */
 @Command(name = "restore",
     description = "Restores a backup into a running, empty cluster of any size, or a part of it into any cluster. Needs admin.",
-    footer = {"", "If a restore is stopped, the same command continues it. 'up --restore' also starts the cluster.", "",
+    footer = {"", "If a restore is interrupted, the same command resumes it. 'up --restore' also starts the cluster.", "",
       "Examples:",
       "  flotilla backup restore /mnt/backups/shop",
       "  flotilla backup restore /mnt/backups/shop --table orders --as orders-monday",
@@ -58,13 +58,13 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "PLACE", description = "a repository, or the file of a backup")
   private String place;
 
-  @Option(names = "--without-tree", description = "leave out ZooKeeper's tree")
+  @Option(names = "--without-tree", description = "exclude ZooKeeper's tree")
   private boolean withoutTree;
 
   @Option(names = "--only-tree", description = "restore only ZooKeeper's tree; the cluster may have keys")
   private boolean onlyTree;
 
-  @Option(names = "--without-etcd", description = "leave out etcd's keys")
+  @Option(names = "--without-etcd", description = "exclude etcd's keys")
   private boolean withoutEtcd;
 
   @Option(names = "--only-etcd", description = "restore only etcd's keys; the cluster may have other data")

@@ -33,10 +33,10 @@ public final class RestoreOptions {
   boolean withTokens;
 
   @Option(names = "--without", split = ",", paramLabel = "PART", converter = PartName.class,
-      description = "leave out " + Parts.HELP)
+      description = "exclude " + Parts.HELP)
   Set<String> without = new TreeSet<>();
 
-  @Option(names = "--accept-loss", description = "skip the objects whose packs are damaged or missing, and name them")
+  @Option(names = "--accept-loss", description = "skip the objects whose packs are damaged or missing, and list them")
   boolean acceptsLoss;
 
   OpenedBackup open(String place) throws IOException {

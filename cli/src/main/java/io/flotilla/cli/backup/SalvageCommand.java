@@ -48,10 +48,10 @@ final class SalvageCommand implements Callable<Integer> {
   private List<Path> paths;
 
   @Option(names = "--base", paramLabel = "BACKUP",
-      description = "an earlier backup of the cluster, for the keys that the folders lack")
+      description = "an earlier backup of the cluster, for the keys that are missing from the folders")
   private Optional<Path> base = Optional.empty();
 
-  @Option(names = "--accept-loss", description = "write the backup even if ranges of keys are lost, incomplete or outdated")
+  @Option(names = "--accept-loss", description = "write the backup even if key ranges are lost, incomplete or outdated")
   private boolean acceptsLoss;
 
   @Mixin

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup verify}. */
 @Command(name = "verify", description = "Checks that backups are complete and undamaged. Needs no cluster.",
-    footer = {"", "In a repository, it checks all backups, and names each bad file with the objects that it costs.",
+    footer = {"", "In a repository, it checks all backups, and lists each damaged file with the affected objects.",
       "Exit status: 0 all is intact, 1 something is not, 2 wrong usage."})
 final class VerifyCommand implements Callable<Integer> {
   @Spec

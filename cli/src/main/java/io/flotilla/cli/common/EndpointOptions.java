@@ -45,7 +45,7 @@ public final class EndpointOptions {
   private Path data;
 
   @Option(names = "--cacert", paramLabel = "FILE",
-      description = "PEM file of the certificates to trust for HTTPS (default: those that the JDK trusts)")
+      description = "PEM file of the CA certificates to trust for HTTPS (default: those that the JDK trusts)")
   private String authorities = "";
 
   @Option(names = "--token-file", paramLabel = "FILE", description = "file with a token (default: $" + Tokens.VARIABLE + ", or the local token in --data)")
@@ -54,14 +54,14 @@ public final class EndpointOptions {
   @Option(names = "--cert", paramLabel = "FILE", description = "PEM file of a client certificate, instead of a token")
   private String certificate = "";
 
-  @Option(names = "--key", paramLabel = "FILE", description = "PEM file of the key of --cert")
+  @Option(names = "--key", paramLabel = "FILE", description = "PEM file of the private key for --cert")
   private String key = "";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
   @Option(names = "--timeout", converter = Seconds.class, defaultValue = "10", paramLabel = "SECONDS",
-      description = "time limit for a node's response, after which the next node is tried (default: ${DEFAULT-VALUE})")
+      description = "timeout for a node's response, after which the next node is tried (default: ${DEFAULT-VALUE})")
   private Duration timeout;
 
   public Optional<Path> localFolder() {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla etcd give-up}. */
 @Command(name = "give-up", description =
-    "Ends an unfinished import or restore of etcd's keys, so that clients are served again. Needs admin.")
+    "Aborts an unfinished import or restore of etcd's keys, so that clients are served again. Needs admin.")
 final class EtcdGiveUpCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     "Copies the keys and leases of a running etcd or of its snapshot into the cluster, which must have none. Needs admin.",
     footer = {"", "It keeps revisions, versions and leases, and drops the history, users and roles. It only reads the source. "
         + "Stop the clients of a running etcd first: the import fails if they change a key. A file is checked and copied to $TMPDIR "
-        + "before anything is written. The cluster serves no client of etcd until the import ends. If it is stopped, repeat it."})
+        + "before anything is written. The cluster serves no etcd clients until the import completes. If it is interrupted, rerun it."})
 final class EtcdImportCommand implements Callable<Integer> {
   private static final String PASSWORD = "ETCDCTL_PASSWORD";
 
@@ -49,17 +49,17 @@ final class EtcdImportCommand implements Callable<Integer> {
   private String source;
 
   @Option(names = "--etcd-cacert", paramLabel = "FILE",
-      description = "PEM file of the certificates to trust for etcd's HTTPS")
+      description = "PEM file of the CA certificates to trust for etcd's HTTPS")
   private String authorities = "";
 
   @Option(names = "--etcd-cert", paramLabel = "FILE", description = "PEM file of a client certificate for etcd")
   private String certificate = "";
 
-  @Option(names = "--etcd-key", paramLabel = "FILE", description = "PEM file of the key of --etcd-cert")
+  @Option(names = "--etcd-key", paramLabel = "FILE", description = "PEM file of the private key for --etcd-cert")
   private String key = "";
 
   @Option(names = "--etcd-user", paramLabel = "NAME",
-      description = "a user of etcd who may read all keys; $" + PASSWORD + " has the password")
+      description = "an etcd user who may read all keys; $" + PASSWORD + " has the password")
   private Optional<String> user = Optional.empty();
 
   @Option(names = "--json", description = "print JSON")

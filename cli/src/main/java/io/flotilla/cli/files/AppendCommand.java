@@ -14,7 +14,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla files append}. */
 @Command(name = "append", description = "Adds one record to the end of an object, and prints the record's offset.",
-    footer = {"", "The record lands whole and once, also while others append or a node fails.", "An object takes 10,000 records.",
+    footer = {"", "The record is appended atomically and exactly once, even while others append or a node fails.",
+        "An object holds at most 10,000 records.",
       "", "Example:", "  echo 'backup done' | flotilla files append - s3://logs/today.txt"})
 final class AppendCommand implements Callable<Integer> {
   /** The record stays in memory, so that it can be sent again. */

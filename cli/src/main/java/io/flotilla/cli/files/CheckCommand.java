@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files check}: lets all nodes scrub now, and waits for them. */
-@Command(name = "check", description = {"Reads all copies now, repairs damage, and names the objects that have lost bytes.",
-    "The exit status is 1 if bytes are lost, or if a node did not answer or has restarted. After Ctrl-C, the check continues."})
+@Command(name = "check", description = {"Reads all copies now, repairs damage, and lists the objects that have lost data.",
+    "The exit status is 1 if data is lost, or if a node did not respond or has restarted. After Ctrl-C, the check continues."})
 final class CheckCommand implements Callable<Integer> {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
   /** The search for damaged objects reads all names. */

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files mv}. */
-@Command(name = "mv", description = "Renames an object or a whole folder within its bucket, in one step.",
+@Command(name = "mv", description = "Renames an object or a whole folder within its bucket, atomically.",
     footer = {"", "Examples:", "  flotilla files mv s3://docs/draft.pdf s3://docs/2027/report.pdf",
       "  flotilla files mv s3://docs/staging/ s3://docs/published/"})
 final class MvCommand implements Callable<Integer> {

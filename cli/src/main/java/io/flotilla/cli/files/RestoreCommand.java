@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files restore}: adds a copy of an old version, so it destroys nothing. */
-@Command(name = "restore", description = "Makes old versions current again. By default, it brings back what was deleted.")
+@Command(name = "restore", description = "Makes old versions current again. By default, it restores deleted objects.")
 final class RestoreCommand implements Callable<Integer> {
   private static final int AT_ONCE = 16;
 

@@ -28,8 +28,8 @@ public final class S3Options {
   }
 
   @Option(names = "--endpoint", converter = S3Endpoint.class, split = ",", paramLabel = "URL",
-      description = "S3 endpoints (default: the nodes of --data, or $AWS_ENDPOINT_URL if there is no local cluster). Their key "
-          + "comes from $AWS_ACCESS_KEY_ID and $AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and "
+      description = "S3 endpoints (default: the nodes of --data, or $AWS_ENDPOINT_URL if there is no local cluster). Their credentials "
+          + "come from $AWS_ACCESS_KEY_ID and $AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and "
           + "their region from $AWS_REGION")
   private List<URI> endpoints = List.of();
 
@@ -37,7 +37,7 @@ public final class S3Options {
       description = "data folder of a local cluster, with its key in s3-credentials (default: ${DEFAULT-VALUE})")
   private Path data;
 
-  @Option(names = "--cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for HTTPS")
+  @Option(names = "--cacert", paramLabel = "FILE", description = "PEM file of the CA certificates to trust for HTTPS")
   private Path authorities;
 
   @Option(names = "--timeout", converter = EndpointOptions.Seconds.class, defaultValue = "30", paramLabel = "SECONDS",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files snapshot}. */
-@Command(name = "snapshot", description = "Copies a folder or a bucket as it is at one moment, without moving its bytes.",
+@Command(name = "snapshot", description = "Copies a folder or a bucket at one point in time, without copying file data.",
     footer = {"", "Changes in both buckets wait until the snapshot is complete.", "", "Example:",
       "  flotilla files snapshot s3://docs s3://history/monday/"})
 final class SnapshotCommand implements Callable<Integer> {

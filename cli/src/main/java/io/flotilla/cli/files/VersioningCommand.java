@@ -33,7 +33,7 @@ final class VersioningCommand implements Callable<Integer> {
         + "refuses appends and the rename of single objects")
     private boolean enables;
 
-    @Option(names = "--suspend", arity = "0", description = "keep no further versions. The existing ones stay")
+    @Option(names = "--suspend", arity = "0", description = "stop keeping old versions. The existing ones stay")
     private boolean suspends;
 
     String status() {

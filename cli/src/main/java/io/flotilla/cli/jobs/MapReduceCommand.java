@@ -50,7 +50,7 @@ public final class MapReduceCommand {
   }
 
   @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a job and deletes its output, unless that is a table.",
-      footer = {"", "Exit status: 0 cancelled, 1 failed, still being cancelled, or the job had already ended, 2 wrong usage."})
+      footer = {"", "Exit status: 0 cancelled, 1 failed, still being cancelled, or the job had already finished, 2 wrong usage."})
   int cancel(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "ID") String id,
       @Option(names = "--json", description = "print JSON") boolean json) throws IOException, InterruptedException {
     JobView job = new JobsApi(endpoints.open()).cancel(id, PATIENCE);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla mr run}: submits a job and follows it until it ends, even if nodes fail in the meantime. */
-@Command(name = "run", mixinStandardHelpOptions = true, description = "Submits a job, shows its progress and waits until it ends.",
+@Command(name = "run", mixinStandardHelpOptions = true, description = "Submits a job, shows its progress and waits until it finishes.",
     footer = {"", "Built-in jobs:",
       "  wordcount  counts words (sequences of letters):          word<TAB>count",
       "  grep       finds lines that match --param pattern=REGEX: file:byteoffset<TAB>line",
@@ -81,7 +81,7 @@ final class MapReduceRunCommand implements Callable<Integer> {
   @Option(names = "--cancel-on-interrupt", description = "Ctrl-C cancels the job")
   private boolean cancelOnInterrupt;
 
-  @Option(names = "--json", description = "print the job as JSON when it ends")
+  @Option(names = "--json", description = "print the job as JSON when it finishes")
   private boolean json;
 
   @Override

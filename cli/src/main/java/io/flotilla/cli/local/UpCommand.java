@@ -54,8 +54,8 @@ import picocli.CommandLine.Spec;
       "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
       "With --files, DIR also has s3-credentials, an AWS credentials file with a key for all buckets.",
       "If a setting fixes the port of a service, the first node gets that port, and the others the next ones.",
-      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. The variables of configuration",
-      "keys are only for 'flotilla node'; use -D here."})
+      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. Environment variables for",
+      "settings apply only to 'flotilla node'; use -D here."})
 public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 32;
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
@@ -86,7 +86,7 @@ public final class UpCommand implements Callable<Integer> {
           + ClusterPlanner.DEFAULT_HTTP_PORT + ")")
   private Integer httpPort;
 
-  @Option(names = "--zookeeper", description = "also serve ZooKeeper's clients, now and at each later start")
+  @Option(names = "--zookeeper", description = "also serve ZooKeeper clients, now and at each later start")
   private boolean zookeeper;
 
   @Option(names = "--zookeeper-port", paramLabel = "PORT",
@@ -94,7 +94,7 @@ public final class UpCommand implements Callable<Integer> {
           + "(default: as before in DIR, otherwise " + DEFAULT_ZOOKEEPER_PORT + ")")
   private Integer zookeeperPort;
 
-  @Option(names = "--etcd", description = "also serve etcd's clients, now and at each later start")
+  @Option(names = "--etcd", description = "also serve etcd clients, now and at each later start")
   private boolean etcd;
 
   @Option(names = "--etcd-port", paramLabel = "PORT",
@@ -130,7 +130,7 @@ public final class UpCommand implements Callable<Integer> {
   private boolean json;
 
   @Option(names = "-D", paramLabel = "KEY=VALUE",
-      description = "set a configuration key (flotilla.… or pekko.…) for the nodes that are started now or later; "
+      description = "override a setting (flotilla.… or pekko.…) for the nodes that are started now or later; "
           + "see application.conf")
   private Map<String, String> settings = new LinkedHashMap<>();
 

@@ -29,7 +29,7 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "seeds of the runs; the same seed gives the same run (default: ${DEFAULT-VALUE})")
   private SeedRange seeds;
 
-  @Option(names = "--threads", paramLabel = "N", description = "number of runs in parallel (default: the number of processors)")
+  @Option(names = "--threads", paramLabel = "N", description = "number of runs in parallel (default: the number of cores)")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   @Option(names = "--trace", description = "print every event; needs a single scenario and a single seed. With --json: a file for the theatre")

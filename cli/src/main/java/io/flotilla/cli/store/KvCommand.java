@@ -157,7 +157,8 @@ public final class KvCommand {
   int put(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
       @Parameters(paramLabel = "VALUE") String value,
       @Option(names = "--ttl", paramLabel = "TIME", description = "delete the key after this time, such as 30s or 2h") String ttl,
-      @Option(names = "--lease", paramLabel = "ID", description = "delete the key when this lease ends; 'keep': the key keeps its lease") String lease)
+      @Option(names = "--lease", paramLabel = "ID",
+          description = "delete the key when this lease expires or is revoked; 'keep': the key keeps its lease") String lease)
       throws IOException {
     StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
     Optional.ofNullable(ttl).ifPresent(given -> query.add("ttl=" + Endpoints.encode(given)));
@@ -165,7 +166,7 @@ public final class KvCommand {
     return write(common, new Request("PUT", keyPath(key) + query, Map.of(), bytes(value)));
   }
 
-  @Command(name = "batch", mixinStandardHelpOptions = true, description = "Applies several operations, all or none, and prints the results as JSON.",
+  @Command(name = "batch", mixinStandardHelpOptions = true, description = "Applies several operations atomically, and prints the results as JSON.",
       footer = {"", "Example: {\"if\":[{\"key\":\"a\",\"absent\":true}],", "  \"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":\"MQ==\"}]}"})
   int batch(@Mixin Common common, @Parameters(paramLabel = "FILE", description = "the batch as JSON; '-': standard input") Path file)
       throws IOException {
@@ -259,7 +260,7 @@ public final class KvCommand {
       @Option(names = "--end", paramLabel = "KEY", description = "only before this key") String end,
       @Option(names = "--limit", defaultValue = "100", paramLabel = "N", description = "maximum number of keys (default: ${DEFAULT-VALUE})")
           int limit,
-      @Option(names = "--reverse", description = "from the last key down") boolean reverse) throws IOException {
+      @Option(names = "--reverse", description = "in descending key order") boolean reverse) throws IOException {
     if (limit < 1) {
       throw new ParameterException(spec.commandLine(), "--limit = " + limit + ": must be at least 1");
     }

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla lease}. */
-@Command(name = "lease", mixinStandardHelpOptions = true, description = "Grants, renews and ends leases. Keys and locks end with their lease.")
+@Command(name = "lease", mixinStandardHelpOptions = true,
+    description = "Grants, renews and revokes leases. When a lease expires, its keys are deleted and its locks are released.")
 public final class LeaseCommand {
   @Spec
   private CommandSpec spec;
@@ -27,7 +28,7 @@ public final class LeaseCommand {
 
   @Command(name = "keepalive", mixinStandardHelpOptions = true, description = "Renews a lease until Ctrl-C. Fails when the lease is lost.")
   void keepAlive(@Mixin EndpointOptions options, @Parameters(paramLabel = "ID") String id,
-      @Option(names = "--once", description = "renew it once, and end") boolean once) throws IOException {
+      @Option(names = "--once", description = "renew it once, and exit") boolean once) throws IOException {
     try (RenewedLease lease = RenewedLease.start(options.open(), id, spec.commandLine().getErr())) {
       spec.commandLine().getOut().println(once ? "renewed" : "renewing until Ctrl-C");
       if (!once) {
@@ -41,7 +42,7 @@ public final class LeaseCommand {
     spec.commandLine().getOut().println(Endpoints.ok(options.open().send(Request.get(RenewedLease.pathOf(id)))));
   }
 
-  @Command(name = "revoke", mixinStandardHelpOptions = true, description = "Ends a lease now, with its keys and locks.")
+  @Command(name = "revoke", mixinStandardHelpOptions = true, description = "Revokes a lease, which deletes its keys and releases its locks.")
   void revoke(@Mixin EndpointOptions options, @Parameters(paramLabel = "ID") String id) throws IOException {
     Endpoints.ok(options.open().write(Request.of("DELETE", RenewedLease.pathOf(id))));
     spec.commandLine().getOut().println("revoked");

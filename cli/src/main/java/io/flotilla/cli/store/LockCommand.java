@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla lock}: runs a program while it holds a lock. */
 @Command(name = "lock", mixinStandardHelpOptions = true, description = "Waits for a lock, and runs a command while it holds the lock.",
     footer = {"", "Example: flotilla lock backup -- tar czf data.tgz data", "The command gets FLOTILLA_TOKEN and FLOTILLA_LEASE in its environment.",
-      "After SIGTERM or Ctrl-C, the command and its children get SIGTERM, and the lock is held until they have ended.",
+      "After SIGTERM or Ctrl-C, the command and its children get SIGTERM, and the lock is held until they have exited.",
       "If the lock is lost, they get SIGTERM, and SIGKILL after a tenth of the TTL. So do children that outlast the command.",
       "Exit status: that of the command, or 1 if the lock is lost."})
 public final class LockCommand implements Callable<Integer> {

@@ -61,13 +61,13 @@ public final class TableCommand {
   private String table;
 
   @Command(name = "set", mixinStandardHelpOptions = true,
-      description = "Sets columns of a row, all or none, and prints their timestamps.",
+      description = "Sets columns of a row atomically, and prints their timestamps.",
       footer = {"", "Use '-' as one value to read it from standard input."})
   int set(@Mixin EndpointOptions endpoints, @Parameters(index = "0", paramLabel = "ROW") String row,
       @Parameters(index = "1..*", arity = "1..*", paramLabel = "COLUMN=VALUE", converter = ColumnValue.Converter.class,
           description = "such as page:title=Home") List<ColumnValue> cells,
       @Option(names = "--timestamp", paramLabel = "MICROS", converter = KvCommand.Count.class,
-          description = "microseconds since 1970; replaces a version with this timestamp (default: now)") Long timestamp)
+          description = "Unix time in microseconds; replaces a version with this timestamp (default: now)") Long timestamp)
       throws IOException {
     if (cells.stream().filter(cell -> cell.value().equals(STANDARD_INPUT)).count() > 1) {
       throw usage("only one value can be '-' for standard input");
@@ -108,7 +108,7 @@ public final class TableCommand {
   }
 
   @Command(name = "mutate", mixinStandardHelpOptions = true,
-      description = "Applies checks and operations to a row, all or none, and prints the results as JSON.",
+      description = "Applies checks and operations to a row atomically, and prints the results as JSON.",
       footer = {"", "Example: {\"if\":[{\"column\":\"page:state\",\"absent\":true}],",
         "  \"then\":[{\"op\":\"set\",\"column\":\"page:state\",\"value\":\"bmV3\"}]}"})
   int mutate(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "ROW") String row,
@@ -158,14 +158,14 @@ public final class TableCommand {
   @Command(name = "import", mixinStandardHelpOptions = true,
       description = "Writes rows from CSV or JSON Lines. Checks all input first.",
       footer = {"", "A header names the columns, such as page:title. The first column has the names of the rows.",
-        "An empty cell changes nothing. Each row is written at once, but the import as a whole is not."})
+        "An empty cell changes nothing. Each row is written atomically, but the import as a whole is not."})
   int importRows(@Mixin TableImport work) throws IOException, InterruptedException {
     return work.run(tableName());
   }
 
   @Command(name = "export", mixinStandardHelpOptions = true,
       description = "Prints the rows as CSV or JSON Lines, which 'import' reads.",
-      footer = {"", "Example: flotilla table web export > web.csv", "An export is a scan, so it does not show one moment."})
+      footer = {"", "Example: flotilla table web export > web.csv", "An export is a scan, not a point-in-time snapshot."})
   int export(@Mixin TableExport work) throws IOException {
     return work.run(tableName());
   }

@@ -80,7 +80,7 @@ public final class TablesCommand implements Callable<Integer> {
   }
 
   @Command(name = "drop", mixinStandardHelpOptions = true, description = "Deletes a table with all its rows.",
-      footer = {"", "If it fails, the table may stay in the state 'dropping'. Then repeat it."})
+      footer = {"", "If it fails, the table may stay in the state 'dropping'. Then rerun it."})
   int drop(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
     Endpoints nodes = endpoints.open(LONG_ANSWER);
     JsonNode definition = Endpoints.ok(nodes.send(Request.get(pathOf(table))));

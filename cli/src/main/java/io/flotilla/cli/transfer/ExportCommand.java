@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla kv export}. */
 @Command(name = "export", description = "Prints keys and values as JSON Lines, which 'kv import' reads.",
     footer = {"", "Example: flotilla kv export --prefix config/ > config.jsonl",
-      "", "An export is a scan, so it does not show one moment. A backup does."})
+      "", "An export is a scan, not a point-in-time snapshot. A backup is one."})
 public final class ExportCommand implements Callable<Integer> {
   private static final String LINE_END = "}\n";
   /** The marks are fields, and no lines of their own, because scripts expect a key in each line. */

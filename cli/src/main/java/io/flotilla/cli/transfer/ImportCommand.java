@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
       "  flotilla kv import shop.gz --prefix config/ --to-prefix old-config/",
       "  etcdctl get '' --prefix -w json | flotilla kv import --from etcd -",
       "  consul kv export | flotilla kv import --from consul -",
-      "", "Keys with a lease are skipped. An import is not atomic, but can be repeated."})
+      "", "Keys with a lease are skipped. An import is not atomic, but can be rerun."})
 public final class ImportCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla zk import}. It reads and checks everything before it closes the cluster's tree. */
 @Command(name = "import", description = "Loads the data of a stopped ZooKeeper into the cluster's unused tree. Needs admin.",
     footer = {"", "Keeps data, ACLs, Stat, sequence numbers, containers, TTLs and the zxid. Drops sessions and ephemeral znodes. "
-        + "Only reads ZooKeeper's folders. Clients cannot connect until the import ends. If it is stopped, repeat it."})
+        + "Only reads ZooKeeper's folders. Clients cannot connect until the import completes. If it is interrupted, rerun it."})
 final class ZkImportCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
