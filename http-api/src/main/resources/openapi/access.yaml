@@ -1,17 +1,17 @@
 tags:
   - name: access
-    description: Names, their permissions and their tokens.
+    description: Users, their permissions and their tokens.
 
 paths:
   /v1/access:
     get:
       operationId: listNames
       tags: [access]
-      summary: List the names
+      summary: List the users
       security: [token: [admin]]
       responses:
         '200':
-          description: All names, with the ids of their tokens.
+          description: All users, with their token ids.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NameList'}
@@ -23,7 +23,7 @@ paths:
     put:
       operationId: putName
       tags: [access]
-      summary: Create a name, or replace all its permissions
+      summary: Create a user, or replace all its permissions
       security: [token: [admin]]
       parameters:
         - $ref: '#/components/parameters/NamesAsOf'
@@ -43,13 +43,13 @@ paths:
     delete:
       operationId: removeName
       tags: [access]
-      summary: Remove a name with its tokens
+      summary: Remove a user and its tokens
       security: [token: [admin]]
       parameters:
         - $ref: '#/components/parameters/NamesAsOf'
       responses:
         '200':
-          description: The name is removed.
+          description: The user is removed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NameRemoval'}
@@ -127,7 +127,7 @@ paths:
     get:
       operationId: getCaller
       tags: [access]
-      summary: Show the caller's name and permissions
+      summary: Show the caller's user name and permissions
       security: [token: []]
       responses:
         '200':
@@ -139,7 +139,7 @@ paths:
     post:
       operationId: logIn
       tags: [access]
-      summary: Turn a token into a cookie
+      summary: Exchange a token for a cookie
       security: [token: []]
       responses:
         '200':
@@ -153,7 +153,7 @@ paths:
     delete:
       operationId: logOut
       tags: [access]
-      summary: End the login of a cookie
+      summary: Log out, and invalidate the cookie
       security: [token: []]
       responses:
         '200':
@@ -170,13 +170,13 @@ components:
     NamesAsOf:
       name: Flotilla-As-Of
       in: header
-      description: The `number` of `GET /v1/access`. The request is then safe to repeat, and gets 409 if another change has come first.
+      description: The `number` of `GET /v1/access`. The request is then safe to retry, and gets 409 if another change has come first.
       schema: {type: integer, format: int64, minimum: 0}
     Name:
       name: name
       in: path
       required: true
-      description: The name of a person or a program.
+      description: The user name of a person or a program.
       schema: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$'}
 
   schemas:
@@ -184,7 +184,7 @@ components:
       type: object
       properties:
         read: {type: array, items: {type: string}, description: Prefixes of keys and locks. The empty one means all.}
-        write: {type: array, items: {type: string}, description: Prefixes that the name may read and change.}
+        write: {type: array, items: {type: string}, description: Prefixes that the user may read and change.}
         operate: {type: boolean, description: 'Seeing and changing shards, moves, groups and nodes.'}
         jobs: {type: boolean, description: Running built-in jobs.}
         admin: {type: boolean, description: Everything.}
@@ -192,8 +192,8 @@ components:
       type: object
       required: [accessControl, names]
       properties:
-        accessControl: {type: boolean, description: Whether the answering node checks permissions.}
-        number: {type: integer, format: int64, description: Grows with each change of names and tokens.}
+        accessControl: {type: boolean, description: Whether the responding node checks permissions.}
+        number: {type: integer, format: int64, description: Increases with each change of users and tokens.}
         names:
           type: array
           items: {$ref: '#/components/schemas/NameEntry'}
@@ -249,7 +249,7 @@ components:
       type: object
       required: [accessControl, name, read, write, operate, jobs, admin]
       properties:
-        accessControl: {type: boolean, description: Whether the answering node checks permissions.}
+        accessControl: {type: boolean, description: Whether the responding node checks permissions.}
         name: {type: string, description: Empty without access control.}
         read: {type: array, items: {type: string}}
         write: {type: array, items: {type: string}}

@@ -1,13 +1,13 @@
 tags:
   - name: backup
-    description: Backups, and the steps of `flotilla backup restore`. Each step may be repeated, on any node.
+    description: Backups, and the steps of `flotilla backup restore`. Each step may be retried, on any node.
 
 paths:
   /v1/backup:
     get:
       operationId: createBackup
       tags: [backup]
-      summary: Download all keys of one moment, the names, ZooKeeper's tree and etcd's keys
+      summary: Download a point-in-time backup of all keys, the users, ZooKeeper's tree and etcd's keys
       security: [token: [admin]]
       parameters:
         - name: id
@@ -17,7 +17,7 @@ paths:
         - name: parts
           in: query
           description: |
-            The parts to add, with commas between; see `listBackupParts`. `all` stands for the registers and the application's
+            The parts to add, separated by commas; see `listBackupParts`. `all` stands for the registers and the application's
             state machines. It needs level 3, and release 1.0.0 cannot read such a file.
           schema: {type: string}
         - name: keys-only
@@ -38,7 +38,7 @@ paths:
           headers:
             Flotilla-Left-Out:
               description: |
-                What the backup lacks, with commas between. `files`: the objects and S3 keys of a file store.
+                What the backup omits, separated by commas. `files`: the objects and S3 keys of a file store.
                 `registers`: the cluster has registers, or cannot list them now.
               schema: {type: string}
           content:
@@ -89,12 +89,12 @@ paths:
     post:
       operationId: restoreNames
       tags: [backup]
-      summary: Add the names and tokens of a backup that the cluster lacks
+      summary: Add the users and tokens of a backup that are missing from the cluster
       security: [token: [admin]]
       requestBody: {$ref: '#/components/requestBodies/BackupLines'}
       responses:
         '200':
-          description: The names are added.
+          description: The users are added.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RestoredNames'}
@@ -200,7 +200,7 @@ paths:
     put:
       operationId: renewBackupPin
       tags: [backup]
-      summary: Keep all bytes of the files for longer
+      summary: Renew the pin that retains all file data
       security: [token: [admin]]
       responses:
         '200':
@@ -213,11 +213,11 @@ paths:
     delete:
       operationId: endBackupPin
       tags: [backup]
-      summary: Let deleted bytes be reclaimed again
+      summary: Release the pin, so that deleted file data can be reclaimed
       security: [token: [admin]]
       responses:
         '200':
-          description: The pin has ended.
+          description: The pin is released.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BackupPin'}
@@ -288,7 +288,7 @@ paths:
           description: Whether these records end the part, or for `files` the bucket.
           schema: {type: boolean, default: false}
       requestBody:
-        description: Lines of the part, about 256 KiB. For `files`, the line of a bucket comes first. Without further lines, it only asks.
+        description: Lines of the part, about 256 KiB. For `files`, the line of a bucket comes first. Without more lines, the request only returns the position.
         content:
           application/octet-stream:
             schema: {type: string, format: binary}
@@ -344,8 +344,8 @@ components:
       type: object
       required: [closed, restored]
       properties:
-        closed: {type: boolean, description: This node serves no clients until a restore ends.}
-        restored: {type: boolean, description: A restore has ended in this cluster.}
+        closed: {type: boolean, description: This node serves no clients until a restore completes.}
+        restored: {type: boolean, description: A restore has completed in this cluster.}
         lastBackup: {type: [string, 'null'], format: date-time, description: The last backup that lacks no part except s3-keys.}
         partialBackup:
           type: [object, 'null']
@@ -357,7 +357,7 @@ components:
     UnfinishedRestore:
       type: object
       properties:
-        sha256: {type: [string, 'null'], description: The backup whose restore has begun and not ended.}
+        sha256: {type: [string, 'null'], description: The backup whose restore is in progress.}
     BackupNote:
       type: object
       required: [lastBackup]
@@ -368,7 +368,7 @@ components:
       type: object
       required: [lifetimeMillis]
       properties:
-        lifetimeMillis: {type: integer, format: int64, description: The pin ends after this time without a renewal.}
+        lifetimeMillis: {type: integer, format: int64, description: The pin expires after this time without a renewal.}
     ServiceParts:
       type: object
       required: [cluster, parts]
@@ -389,7 +389,7 @@ components:
       properties:
         records: {type: integer, format: int64}
         done: {type: boolean}
-        missing: {type: array, items: {type: string, format: byte}, description: 'Pieces to store, before the request is repeated.'}
+        missing: {type: array, items: {type: string, format: byte}, description: 'Pieces to store, before the request is retried.'}
     PieceCount:
       type: object
       required: [pieces]
@@ -413,18 +413,18 @@ components:
       required: [start, bytes]
       properties:
         start: {type: string, description: Its first key. Empty in the first part.}
-        bytes: {type: integer, format: int64, description: 'The room that its keys take, without compression.'}
+        bytes: {type: integer, format: int64, description: 'The uncompressed size of its keys.'}
     Restore:
       type: object
       required: [id, loadedKeys]
       properties:
         id: {type: integer, format: int64}
-        loadedKeys: {type: integer, format: int64, description: So many keys from the start of the backup are there.}
+        loadedKeys: {type: integer, format: int64, description: The number of keys loaded from the start of the backup.}
     RestoredNames:
       type: object
       required: [differing]
       properties:
-        differing: {type: array, items: {type: string}, description: The names that exist with other permissions.}
+        differing: {type: array, items: {type: string}, description: The users that exist with other permissions.}
     KeyCount:
       type: object
       required: [keys]

@@ -16,7 +16,7 @@ paths:
       summary: Begin or renew a hold
       description: |
         Count on 99 % of `ttlMillis` from the moment at which this request was sent. A renewal keeps the cached values
-        valid only if its answer arrives within the time of the previous one.
+        valid only if its response arrives within the time of the previous one.
       security: [token: [read]]
       parameters:
         - $ref: '#/components/parameters/HeldPrefix'
@@ -49,7 +49,7 @@ paths:
     delete:
       operationId: releaseCacheHold
       tags: [cache]
-      summary: End a hold
+      summary: Release a hold
       description: Empty the cache first.
       security: [token: [read]]
       parameters:
@@ -69,7 +69,7 @@ paths:
       operationId: getKeyForCache
       tags: [cache]
       summary: Read a value, and learn whether it may be cached
-      description: Keep the answer only if the request was sent after the hold had been acknowledged.
+      description: Cache the response only if the request was sent after the hold had been acknowledged.
       security: [token: [read]]
       responses:
         '200':
@@ -101,7 +101,7 @@ components:
 
   headers:
     Cacheable:
-      description: False if the key has a lease, because it then ends without a write.
+      description: False if the key has a lease, because it can then expire without a write.
       required: true
       schema: {type: boolean}
 

@@ -16,7 +16,7 @@ paths:
       security: [token: []]
       responses:
         '200':
-          description: The cluster, as the answering node sees it.
+          description: The cluster, as the responding node sees it.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cluster'}
@@ -39,7 +39,7 @@ paths:
       operationId: finishUpgrade
       tags: [cluster]
       summary: Raise the cluster's level
-      description: Afterwards no node can go back to an older version.
+      description: Afterwards no node can be downgraded.
       security: [token: [admin]]
       responses:
         '200':
@@ -50,15 +50,15 @@ paths:
         '202': {$ref: '#/components/responses/InProgress'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: A node is old, or does not answer.
+          description: A node is old, or does not respond.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/cluster/recover:
     post:
       operationId: recoverCluster
       tags: [cluster]
-      summary: Bring back the groups that have lost half of their voters
-      description: Works without a leader, and can be repeated. Never send it to both halves of a cluster, because that makes two clusters.
+      summary: Recover the groups that have lost half of their voters
+      description: Works without a leader, and can be retried. Never send it to both halves of a cluster, because that makes two clusters.
       security: [token: [admin]]
       requestBody:
         required: true
@@ -67,18 +67,18 @@ paths:
             schema: {$ref: '#/components/schemas/RecoveryRequest'}
       responses:
         '200':
-          description: Each group works without the named nodes, or is unrecoverable.
+          description: Each group works without the listed nodes, or is unrecoverable.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecoveryResult'}
         '202':
-          description: Not done after 50 seconds. The recovery goes on only if the request is repeated.
+          description: Not done after 50 seconds. The recovery continues only if the request is retried.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecoveryProgress'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: A named node answers, another one does not, or the cluster is at level 1.
+          description: A listed node is reachable, another one is not, or the cluster is at level 1.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/registry:
@@ -111,7 +111,7 @@ paths:
     put:
       operationId: setBalance
       tags: [cluster]
-      summary: Turn balancing on or off
+      summary: Enable or disable balancing
       security: [token: [operate]]
       requestBody:
         required: true
@@ -134,7 +134,7 @@ paths:
       security: [token: []]
       responses:
         '200':
-          description: What the nodes that answer have seen since they started.
+          description: What the reachable nodes have seen since they started.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/History'}
@@ -189,7 +189,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The group exists, or too few nodes are active and have room.
+          description: The group exists, or too few nodes are active and have free capacity.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/groups/{group}:
@@ -273,7 +273,7 @@ paths:
             schema: {$ref: '#/components/schemas/MembersRequest'}
       responses:
         '200':
-          description: Only the new members are in force.
+          description: The membership change is complete.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MembersResult'}
@@ -325,7 +325,7 @@ paths:
       parameters:
         - name: after
           in: query
-          description: Only the samples after this time, in milliseconds since 1970.
+          description: Only the samples after this time, as Unix time in milliseconds.
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200':
@@ -394,7 +394,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: Too few nodes or zones would remain, or too little room.
+          description: Too few nodes or zones would remain, or too little capacity.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/nodes/{node}/pause:
@@ -470,7 +470,7 @@ components:
     RegistryAsOf:
       name: Flotilla-As-Of
       in: header
-      description: The `number` of `GET /v1/registry`. The request is then safe to repeat, and gets 409 if its subject has changed since.
+      description: The `number` of `GET /v1/registry`. The request is then safe to retry, and gets 409 if its subject has changed since.
       schema: {type: integer, format: int64, minimum: 0}
 
   schemas:
@@ -478,7 +478,7 @@ components:
       type: object
       required: [number, groups, removing]
       properties:
-        number: {type: integer, format: int64, description: 'Grows with each change of nodes, groups and shards.'}
+        number: {type: integer, format: int64, description: 'Increases with each change of nodes, groups and shards.'}
         groups:
           type: array
           items: {type: string}
@@ -509,13 +509,13 @@ components:
         shards: {type: integer, description: The number of shards that these groups serve.}
         neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
         zone: {type: string, description: Empty if it has none.}
-        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes lack the field.'}
+        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes omit the field.'}
     Upgrade:
       type: object
       required: [level, highestLevel, finished, next, nodes, groups]
       properties:
         level: {type: [integer, 'null'], description: The cluster's level; null if it is not known.}
-        highestLevel: {type: integer, description: The highest level of the answering node.}
+        highestLevel: {type: integer, description: The highest level of the responding node.}
         finished: {type: boolean}
         next: {type: [string, 'null'], description: What the operator should do next.}
         nodes:
@@ -526,7 +526,7 @@ components:
           items: {$ref: '#/components/schemas/GroupLevel'}
     NodeLevel:
       type: object
-      description: The version and the levels are null if the node has not answered.
+      description: The version and the levels are null if the node has not responded.
       required: [id, answered, version, highestLevel, folderLevel]
       properties:
         id: {type: string}
@@ -539,7 +539,7 @@ components:
       required: [id, level]
       properties:
         id: {type: string}
-        level: {type: [integer, 'null'], description: Null if the group has not answered.}
+        level: {type: [integer, 'null'], description: Null if the group has not responded.}
     UpgradeResult:
       type: object
       required: [level, finished]
@@ -619,14 +619,14 @@ components:
         replicas:
           type: array
           items: {$ref: '#/components/schemas/Replica'}
-          description: Replicas that do not answer are left out.
+          description: Replicas that do not respond are left out.
         pinned: {type: boolean, description: Whether an operator has chosen its members.}
         kind: {type: string, description: '`kv` if it stores keys, `meta`, or the kind of another service.'}
         failover:
           type: string
           description: >-
             Only in a group with a witness and a leader. `ready` if the group survives the loss of its leader. `waiting` if the
-            leader has gone on without its standby, or if the standby is still catching up.
+            leader has continued without its standby, or if the standby is still catching up.
     GroupOrNote:
       anyOf: [$ref: '#/components/schemas/Group', $ref: '#/components/schemas/Note']
     Replica:
@@ -711,8 +711,8 @@ components:
         chunks:
           type: [integer, 'null']
           format: int64
-          description: How many chunks of files it has. Null if the file store does not answer.
-        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes lack the field.'}
+          description: The number of file chunks that it has. Null if the file store does not respond.
+        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes omit the field.'}
     NodeOrNote:
       anyOf: [$ref: '#/components/schemas/Node', $ref: '#/components/schemas/Note']
     Heap:
@@ -739,7 +739,7 @@ components:
       required: [id, answered, samples]
       properties:
         id: {type: string}
-        answered: {type: boolean, description: The samples of a silent node end at its last answer.}
+        answered: {type: boolean, description: The samples of an unreachable node end at its last response.}
         samples:
           type: array
           items: {$ref: '#/components/schemas/Sample'}
@@ -787,7 +787,7 @@ components:
           type: array
           description: The latest 50, the newest first.
           items: {$ref: '#/components/schemas/ClusterEvent'}
-        complete: {type: boolean, description: 'False below level 3, where only the answering node is asked.'}
+        complete: {type: boolean, description: 'False below level 3, where only the responding node is asked.'}
     RunningNode:
       type: object
       required: [id, version, uptimeMillis]

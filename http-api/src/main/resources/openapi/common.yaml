@@ -11,9 +11,9 @@ info:
   title: Flotilla
   description: |
     A replicated key-value store with transactions, leases, locks, watches and MapReduce jobs.
-    Every node answers every request.
+    Any node can serve any request.
 
-    - Answers may gain fields in later versions. Requests with unknown fields or query parameters are refused.
+    - Responses may gain fields in later versions. Requests with unknown fields or query parameters are refused.
     - Every error is a problem document (RFC 9457). Its `outcome` says whether a write may have been applied.
     - `HEAD` works wherever `GET` does.
 servers:
@@ -36,8 +36,8 @@ components:
       name: Flotilla-Session
       in: header
       description: |
-        A UUID of the client's choice. A request that is repeated with the same session and sequence number is applied
-        only once, and gets the first answer. A session has one request in progress at a time.
+        A UUID of the client's choice. A request that is retried with the same session and sequence number is applied
+        only once, and returns the first response. A session has one request in progress at a time.
       schema: {type: string, format: uuid}
     Sequence:
       name: Flotilla-Sequence
@@ -60,8 +60,8 @@ components:
         - 401, 403, 429: access control has refused the request.
         - 408, 413, 415: the body is too slow, is too large, or has the wrong type or encoding.
         - 500: a bug. The node's log has the cause.
-        - 503: not applied. Repeat the request after `Retry-After` seconds.
-        - 504: the outcome is unknown. Repeat a write only with the same session and sequence number.
+        - 503: not applied. Retry the request after `Retry-After` seconds.
+        - 504: the outcome is unknown. Retry a write only with the same session and sequence number.
       x-statuses: [400, 401, 403, 408, 413, 414, 415, 422, 429, 431, 500, 503, 504, 505]
       headers:
         Retry-After:
@@ -105,7 +105,7 @@ components:
         type: {type: string, examples: ['urn:flotilla:problem:bad-request']}
         title: {type: string}
         status: {type: integer}
-        detail: {type: string, description: An explanation for people.}
+        detail: {type: string, description: A human-readable explanation.}
         outcome:
           type: string
           enum: [not-applied, unknown]
@@ -136,7 +136,7 @@ components:
         removed: {type: boolean, description: With 503 of `/readyz`. Whether the node was removed from the cluster. It then never becomes ready.}
     Note:
       type: object
-      description: The answer to a change that continues, or that is done while its new state cannot be read.
+      description: The response to a change that continues, or that is done while its new state cannot be read.
       required: [detail]
       properties:
         detail: {type: string}

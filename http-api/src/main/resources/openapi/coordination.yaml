@@ -1,6 +1,6 @@
 tags:
   - name: leases
-    description: Times to live that their holders renew. The keys and locks of a lease end with it.
+    description: TTLs that their holders renew. When a lease expires, its keys are deleted and its locks are released.
   - name: locks
     description: Locks, semaphores and elections.
   - name: watches
@@ -46,12 +46,12 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lease'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has expired or was revoked.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: revokeLease
       tags: [leases]
-      summary: End a lease now
+      summary: Revoke a lease
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Session'
@@ -62,7 +62,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RevisionResult'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has already ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has already expired or was revoked.}
         '409': {$ref: '#/components/responses/WriteConflict'}
         default: {$ref: '#/components/responses/Problem'}
 
@@ -81,7 +81,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LeaseGrant'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has expired or was revoked.}
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/locks:
@@ -136,16 +136,16 @@ paths:
             schema: {$ref: '#/components/schemas/LockRequest'}
       responses:
         '200':
-          description: The lease holds the lock. The answer has a `token`.
+          description: The lease holds the lock. The response has a `token`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LockResult'}
         '202':
-          description: The lease is in the queue, and the answer has no `token`. Ask again with this lease.
+          description: The lease is in the queue, and the response has no `token`. Ask again with this lease.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LockResult'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has expired or was revoked.}
         '409':
           $ref: '#/components/responses/Conflict'
           description: |
@@ -169,7 +169,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RevisionResult'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has expired or was revoked.}
         '409':
           $ref: '#/components/responses/Conflict'
           description: The lease neither holds the lock nor waits for it, or the session has a later sequence number.
@@ -181,8 +181,8 @@ paths:
       tags: [watches]
       summary: Wait for changes
       description: |
-        Give exactly one of `prefix`, `key` and `lock`. With `wait`, the answer is one page of events. Without it, the
-        answer is an endless stream, which most generated clients cannot read.
+        Give exactly one of `prefix`, `key` and `lock`. With `wait`, the response is one page of events. Without it, the
+        response is an endless stream, which most generated clients cannot read.
       security: [token: [read]]
       parameters:
         - {name: prefix, in: query, schema: {type: string}, description: The keys that begin with this text.}
@@ -258,7 +258,7 @@ components:
         ttl: {$ref: '#/components/schemas/Duration'}
         left: {$ref: '#/components/schemas/Duration'}
         keyCount: {type: integer}
-        keys: {type: array, items: {type: string}, description: The list is cut after 1 MiB.}
+        keys: {type: array, items: {type: string}, description: The list is truncated after 1 MiB.}
         locks: {type: array, items: {type: string}}
     LockRequest:
       type: object
@@ -266,7 +266,7 @@ components:
       properties:
         lease: {type: string}
         ttl: {$ref: '#/components/schemas/Duration'}
-        permits: {type: integer, minimum: 1, maximum: 10000, default: 1, description: The most holders at a time.}
+        permits: {type: integer, minimum: 1, maximum: 10000, default: 1, description: The maximum number of concurrent holders.}
         value: {type: string, format: byte, description: Up to 1 KiB that others can read.}
         queue: {type: boolean, default: true, description: Whether to join the queue if no permit is free.}
     LockResult:
@@ -300,7 +300,7 @@ components:
         queue:
           type: array
           items: {$ref: '#/components/schemas/LockWaiter'}
-          description: The lists are cut after 1 MiB.
+          description: The lists are truncated after 1 MiB.
     LockHolder:
       type: object
       required: [token, lease, value]

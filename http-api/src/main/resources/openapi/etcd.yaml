@@ -2,7 +2,7 @@ tags:
   - name: etcd
     description: >-
       What the console shows of etcd's keys, and the steps with which `flotilla etcd import` and `flotilla backup restore` load them.
-      Each step may be repeated, on any node. The answer is 404 if no node has ever had the port for etcd's clients.
+      Each step may be retried, on any node. The status is 404 if no node has ever had the etcd port.
 
 paths:
   /v1/etcd:
@@ -36,7 +36,7 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: The most keys in the page.
+          description: The maximum number of keys in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
@@ -56,7 +56,7 @@ paths:
         - name: id
           in: query
           required: true
-          description: The key in base64 for URLs.
+          description: The key in base64url.
           schema: {type: string}
       responses:
         '200':
@@ -161,7 +161,7 @@ paths:
     post:
       operationId: raiseEtcdRevision
       tags: [etcd]
-      summary: Raise the revision, and compact the history, after copies of the data folders were put back
+      summary: Raise the revision, and compact the history, after copies of the data folders were restored
       security: [token: [admin]]
       responses:
         '200': {$ref: '#/components/responses/EtcdImport'}
@@ -213,7 +213,7 @@ components:
       required: [key, id, size, version, createRevision, modRevision, lease]
       properties:
         key: {type: string, description: Bytes that are not UTF-8 are replaced.}
-        id: {type: string, description: The key in base64 for URLs.}
+        id: {type: string, description: The key in base64url.}
         size: {type: integer, description: Of the value.}
         version: {type: integer, format: int64}
         createRevision: {type: integer, format: int64}

@@ -17,7 +17,7 @@ paths:
               schema: {$ref: '#/components/schemas/FileStatus'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The file store is off on this node.
+          description: The file store is disabled on this node.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/check:
@@ -25,7 +25,7 @@ paths:
       operationId: beginFileCheck
       tags: [files]
       summary: Let all nodes read and repair their copies now
-      description: The check has ended when no report in `GET /v1/files` says `checking`.
+      description: The check is complete when no report in `GET /v1/files` says `checking`.
       security: [token: [operate]]
       responses:
         '200':
@@ -35,14 +35,14 @@ paths:
               schema: {$ref: '#/components/schemas/FileStatus'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The file store is off on this node.
+          description: The file store is disabled on this node.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/damaged:
     get:
       operationId: listDamagedObjects
       tags: [files]
-      summary: Name the objects that have lost bytes
+      summary: List the objects that have lost data
       description: It has only the damage that reads, scrubbing or a check have found.
       security: [token: [operate]]
       responses:
@@ -53,7 +53,7 @@ paths:
               schema: {$ref: '#/components/schemas/DamagedObjects'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The file store is off on this node.
+          description: The file store is disabled on this node.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/buckets:
@@ -70,7 +70,7 @@ paths:
               schema: {$ref: '#/components/schemas/BucketList'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The file store is off on this node.
+          description: The file store is disabled on this node.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/buckets/{bucket}:
@@ -83,7 +83,7 @@ paths:
         - $ref: '#/components/parameters/Bucket'
         - name: prefix
           in: query
-          description: The beginning of the keys. The caller must be permitted to read all of them.
+          description: The key prefix. The caller must be permitted to read all of them.
           schema: {type: string}
         - name: after
           in: query
@@ -91,7 +91,7 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: The most folders and objects of the page.
+          description: The maximum number of folders and objects in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
@@ -101,7 +101,7 @@ paths:
               schema: {$ref: '#/components/schemas/BucketFolder'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The bucket does not exist, or the file store is off.
+          description: The bucket does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/buckets/{bucket}/object:
@@ -115,13 +115,13 @@ paths:
         - $ref: '#/components/parameters/ObjectKey'
       responses:
         '200':
-          description: The object, without its bytes.
+          description: The object metadata.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ObjectDetails'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The object does not exist, or the file store is off.
+          description: The object does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: deleteObject
@@ -144,7 +144,7 @@ paths:
               schema: {$ref: '#/components/schemas/ObjectDeletion'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The object does not exist, or the file store is off.
+          description: The object does not exist, or the file store is disabled.
         '412':
           $ref: '#/components/responses/Problem'
           description: The object has another ETag.
@@ -169,13 +169,13 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200':
-          description: The bytes. If some of a large object cannot be read, the connection breaks.
+          description: The object data. If part of a large object cannot be read, the connection breaks.
           content:
             application/octet-stream:
               schema: {type: string, format: binary}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The object does not exist, or the file store is off.
+          description: The object does not exist, or the file store is disabled.
         '412':
           $ref: '#/components/responses/Problem'
           description: The object has another ETag.
@@ -185,7 +185,7 @@ paths:
     post:
       operationId: beginUpload
       tags: [files]
-      summary: Begin to upload an object
+      summary: Start a multipart upload
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
@@ -202,7 +202,7 @@ paths:
               schema: {$ref: '#/components/schemas/BegunUpload'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The bucket does not exist, or the file store is off.
+          description: The bucket does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/files/buckets/{bucket}/uploads/{upload}:
@@ -233,12 +233,12 @@ paths:
               schema: {$ref: '#/components/schemas/StoredTag'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The upload does not exist, or the file store is off.
+          description: The upload does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: completeUpload
       tags: [files]
-      summary: Turn the parts into the object
+      summary: Complete an upload
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
@@ -261,7 +261,7 @@ paths:
               schema: {$ref: '#/components/schemas/StoredTag'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The upload does not exist, or the file store is off.
+          description: The upload does not exist, or the file store is disabled.
         '412':
           $ref: '#/components/responses/Problem'
           description: An object exists, or has another ETag.
@@ -269,7 +269,7 @@ paths:
     delete:
       operationId: abortUpload
       tags: [files]
-      summary: Drop an upload with its parts
+      summary: Abort an upload, and delete its parts
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
@@ -277,13 +277,13 @@ paths:
         - $ref: '#/components/parameters/ObjectKey'
       responses:
         '200':
-          description: The upload is dropped.
+          description: The upload is aborted.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AbortedUpload'}
         '404':
           $ref: '#/components/responses/NotFound'
-          description: The upload does not exist, or the file store is off.
+          description: The upload does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -317,9 +317,9 @@ components:
         objectBytes: {type: integer, format: int64, description: The sum of the sizes of all objects.}
         uploads: {type: integer, format: int64, description: Multipart uploads in progress.}
         chunks: {type: integer, format: int64}
-        liveBytes: {type: integer, format: int64, description: Bytes that are named or pinned. Shared bytes count once.}
+        liveBytes: {type: integer, format: int64, description: File data that is referenced or pinned. Shared data counts once.}
         chainSize: {type: integer, description: The copies that a chunk should have.}
-        shortChains: {type: integer, format: int64, description: Chunks with fewer members. A silent node is still a member.}
+        shortChains: {type: integer, format: int64, description: Chunks with fewer members. An unreachable node is still a member.}
         nodes:
           type: array
           items: {$ref: '#/components/schemas/FileNode'}
@@ -337,7 +337,7 @@ components:
         report: {$ref: '#/components/schemas/FileNodeReport'}
     FileNodeReport:
       type: [object, 'null']
-      description: Null if the node has not answered.
+      description: Null if the node has not responded.
       required: [knownPorts, freeBytes, files, storedBytes, pendingCopies, copiedBytes, damagedBlocks, unreadablePieces,
         sinceRoundMillis, checking, chunksToScrub, sinceScrubMillis]
       properties:

@@ -63,11 +63,11 @@ paths:
       operationId: cancelJob
       tags: [jobs]
       summary: Cancel a job, and delete its output
-      description: A job that has already ended does not change.
+      description: A job that has already finished does not change.
       security: [token: [jobs]]
       responses:
         '200':
-          description: The job. Its state is `cancelled` once its tasks have ended.
+          description: The job. Its state is `cancelled` once its tasks have stopped.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Job'}
@@ -110,7 +110,7 @@ components:
           items: {$ref: '#/components/schemas/Job'}
     Job:
       type: object
-      description: In a list, and after the job has ended, long values of `input` and `params` are cut.
+      description: In a list, and after the job has finished, long values of `input` and `params` are truncated.
       required: [id, job, input, output, reducers, params, jar, state, coordinator, submitted, ended, map, reduce,
         counters, failure, slowest, skipped]
       properties:

@@ -42,11 +42,11 @@ paths:
         - $ref: '#/components/parameters/Version'
         - name: ttl
           in: query
-          description: The key ends with a new lease, which lasts this long (1 s to 1 day).
+          description: Attaches the key to a new lease with this TTL (1 s to 1 day).
           schema: {$ref: '#/components/schemas/Duration'}
         - name: lease
           in: query
-          description: The key ends with this lease. With `keep`, it keeps its lease. Not together with `ttl`.
+          description: Attaches the key to this lease. With `keep`, it keeps its lease. Not together with `ttl`.
           schema: {type: string}
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
@@ -61,7 +61,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PutResult'}
-        '404': {$ref: '#/components/responses/NotFound', description: The lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: The lease has expired or was revoked.}
         '409': {$ref: '#/components/responses/WriteConflict'}
         '412': {$ref: '#/components/responses/ConditionFailed'}
         default: {$ref: '#/components/responses/Problem'}
@@ -182,7 +182,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: reverse
           in: query
-          description: With `true`, the same range from its last key down. Not together with `delimiter` or `checkable`.
+          description: With `true`, the same range in descending key order. Not together with `delimiter` or `checkable`.
           schema: {type: boolean, default: false}
       responses:
         '200':
@@ -197,7 +197,7 @@ paths:
     delete:
       operationId: deleteKeys
       tags: [keys]
-      summary: Delete a page of a range of keys
+      summary: Delete a page of a key range
       description: |
         Give `prefix`, or both `start` and `end`. Repeat the request with its `cursor` until that is null. Each page is
         atomic, but several pages together are not.
@@ -208,7 +208,7 @@ paths:
         - {name: end, in: query, schema: {type: string}, description: The end of the range (excluded).}
         - name: limit
           in: query
-          description: The most keys. A page may have fewer, even if more follow.
+          description: The maximum number of keys. A page may have fewer, even if more follow.
           schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/Session'
@@ -228,7 +228,7 @@ paths:
     post:
       operationId: runBatch
       tags: [keys]
-      summary: Apply operations on any keys, all or none
+      summary: Apply operations on any keys atomically
       description: A batch that writes needs the permission `write` for those keys.
       security: [token: [read]]
       parameters:
@@ -245,7 +245,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BatchResult'}
-        '404': {$ref: '#/components/responses/NotFound', description: A lease has ended.}
+        '404': {$ref: '#/components/responses/NotFound', description: A lease has expired or was revoked.}
         '409': {$ref: '#/components/responses/WriteConflict'}
         '412':
           $ref: '#/components/responses/ConditionFailed'
@@ -333,7 +333,7 @@ components:
     Limit:
       name: limit
       in: query
-      description: The most items. A page may have fewer, even if more follow.
+      description: The maximum number of items. A page may have fewer, even if more follow.
       schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
     Cursor:
       name: cursor
@@ -459,7 +459,7 @@ components:
       type: object
       description: |
         1 to 1,000 checks and operations. The checks see the state before the batch. If all hold, the operations in
-        `then` are applied in order, and otherwise those in `else`. Without `else`, the answer is then 412.
+        `then` are applied in order, and otherwise those in `else`. Without `else`, the status is then 412.
         Give either `then` or `ops`, which is another name for it.
       properties:
         if:
@@ -559,7 +559,7 @@ components:
         consistency: {type: string, enum: [linearizable, lease, stale]}
     PipelineResult:
       type: object
-      description: The status and the fields of the answer to the single request. An error has those of a `Problem`.
+      description: The status and the fields of the response to the single request. An error has those of a `Problem`.
       required: [index, status]
       properties:
         index: {type: integer, description: The position of the operation. The first is 0. Blank lines do not count.}
@@ -585,7 +585,7 @@ components:
         transactions:
           type: array
           items: {$ref: '#/components/schemas/Transaction'}
-        silentGroups: {type: array, items: {type: string}, description: The groups that did not answer.}
+        silentGroups: {type: array, items: {type: string}, description: The groups that did not respond.}
     Transaction:
       type: object
       required: [id, ageMillis, keys, groups, waitingFor]
@@ -594,4 +594,4 @@ components:
         ageMillis: {type: integer, format: int64}
         keys: {type: array, items: {type: string}, description: At most ten from each group.}
         groups: {type: array, items: {type: string}}
-        waitingFor: {type: array, items: {type: string}, description: Its groups that did not answer.}
+        waitingFor: {type: array, items: {type: string}, description: Its groups that did not respond.}

@@ -24,7 +24,7 @@ paths:
       operationId: checkReadiness
       tags: [operations]
       summary: Check that all replicas and services of the node work
-      description: Otherwise the answer is 503 with `reasons`, `groupsWithoutLeader`, `groupsToRepair` and `removed`.
+      description: Otherwise the status is 503 with `reasons`, `groupsWithoutLeader`, `groupsToRepair` and `removed`.
       security: []
       responses:
         '200':

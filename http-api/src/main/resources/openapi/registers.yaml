@@ -2,7 +2,7 @@ tags:
   - name: registers
     description: |
       Small values without a leader. They are apart from keys, but need the permissions of the key with the same name.
-      They have no sessions: after 504, read the register, or repeat the write with the same `version`.
+      They have no sessions: after 504, read the register, or retry the write with the same `version`.
 
 paths:
   /v1/registers:
@@ -47,7 +47,7 @@ paths:
       operationId: putRegister
       tags: [registers]
       summary: Write a register
-      description: Beyond 10,000 names, a new one gets 503.
+      description: Beyond 10,000 registers, a new one gets 503.
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/RegisterVersion'
@@ -111,4 +111,4 @@ components:
           type: array
           items: {type: string}
           description: The nodes that store the registers.
-        epoch: {type: integer, format: int64, description: It rises when the acceptors change or deleted names are swept.}
+        epoch: {type: integer, format: int64, description: Increases when the acceptors change or deleted names are swept.}

@@ -1,6 +1,6 @@
 tags:
   - name: shards
-    description: The ranges of keys, and their moves between groups.
+    description: The key ranges, and their moves between groups.
 
 paths:
   /v1/shards:
@@ -43,7 +43,7 @@ paths:
             schema: {$ref: '#/components/schemas/MoveRequest'}
       responses:
         '200':
-          description: The move has ended.
+          description: The move has finished.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ShardOrNote'}
@@ -51,7 +51,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The shard moves elsewhere, the group has no room or is being removed, or the move was cancelled.
+          description: The shard moves elsewhere, the group has no free capacity or is being removed, or the move was cancelled.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/shards/{shard}/split:
@@ -60,7 +60,7 @@ paths:
     post:
       operationId: splitShard
       tags: [shards]
-      summary: Divide a shard
+      summary: Split a shard
       security: [token: [operate]]
       parameters:
         - $ref: '#/components/parameters/RegistryAsOf'
@@ -84,7 +84,7 @@ paths:
     post:
       operationId: mergeShard
       tags: [shards]
-      summary: Unite a shard with the next one
+      summary: Merge a shard with the next one
       security: [token: [operate]]
       parameters:
         - $ref: '#/components/parameters/RegistryAsOf'
@@ -94,7 +94,7 @@ paths:
             schema: {$ref: '#/components/schemas/MergeRequest'}
       responses:
         '200':
-          description: The united shard.
+          description: The merged shard.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ShardOrNote'}
@@ -132,7 +132,7 @@ paths:
       security: [token: [operate]]
       responses:
         '200':
-          description: The moves in progress, and then the latest ones that have ended.
+          description: The moves in progress, and then the latest ones that have finished.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MoveList'}
@@ -196,7 +196,7 @@ components:
       type: object
       required: [number, shards]
       properties:
-        number: {type: integer, format: int64, description: It grows with each change of the map.}
+        number: {type: integer, format: int64, description: Increases with each change of the map.}
         shards:
           type: array
           items: {$ref: '#/components/schemas/Shard'}
@@ -204,7 +204,7 @@ components:
       anyOf: [$ref: '#/components/schemas/ShardMap', $ref: '#/components/schemas/Note']
     Shard:
       type: object
-      description: '`keys` and `bytes` are estimates for large shards, and null if the group does not answer.'
+      description: '`keys` and `bytes` are estimates for large shards, and null if the group does not respond.'
       required: [id, start, end, group, state, keys, bytes, pinned, move]
       properties:
         id: {type: string}
@@ -250,7 +250,7 @@ components:
           type: string
           description: '`waiting`, `copying`, `frozen`, `finishing`, `cancelling`, `done` or `cancelled`.'
         pass: {type: [integer, 'null']}
-        copiedBytes: {type: [integer, 'null'], format: int64, description: Null while the new group does not answer.}
+        copiedBytes: {type: [integer, 'null'], format: int64, description: Null while the new group does not respond.}
         totalBytes: {type: [integer, 'null'], format: int64}
         stallMillis: {type: [integer, 'null'], format: int64, description: How long the shard was frozen.}
         waitingFor: {type: [string, 'null']}

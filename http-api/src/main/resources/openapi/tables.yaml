@@ -69,7 +69,7 @@ paths:
       operationId: dropTable
       tags: [tables]
       summary: Delete a table with all its rows
-      description: This takes at least two seconds. After an error or the answer 202, repeat the request.
+      description: This takes at least two seconds. After an error or status 202, retry the request.
       security: [token: [write]]
       parameters:
         - name: Flotilla-Incarnation
@@ -303,7 +303,7 @@ components:
           additionalProperties: {$ref: '#/components/schemas/ColumnFamily'}
         state: {type: string, description: '`active` or `dropping`.'}
         incarnation: {type: integer, format: int64, description: A later table with this name has a higher one.}
-        revision: {type: integer, format: int64, description: It grows with each write of the definition.}
+        revision: {type: integer, format: int64, description: Increases with each write of the definition.}
     TableList:
       type: object
       required: [tables]
@@ -372,7 +372,7 @@ components:
           items: {$ref: '#/components/schemas/MutationStep'}
         else:
           type: array
-          description: Applied if a check fails. Without this field, the answer is then 412.
+          description: Applied if a check fails. Without this field, the status is then 412.
           items: {$ref: '#/components/schemas/MutationStep'}
         ops:
           type: array

@@ -1,8 +1,8 @@
 tags:
   - name: zookeeper-import
     description: >-
-      The steps with which `flotilla zk import` and `flotilla backup restore` load ZooKeeper's tree. Each step may be repeated, on
-      any node. The answer is 404 if the cluster has no tree.
+      The steps with which `flotilla zk import` and `flotilla backup restore` load ZooKeeper's tree. Each step may be retried, on
+      any node. The status is 404 if the cluster has no tree.
 
 paths:
   /v1/zookeeper/import:
@@ -33,7 +33,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: nonce
           in: query
-          description: A random number, the same in each repetition of the request.
+          description: A random number, the same in each retry of the request.
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200': {$ref: '#/components/responses/TreeImport'}
@@ -96,7 +96,7 @@ paths:
             schema: {$ref: '#/components/schemas/TreeImportEnd'}
       responses:
         '200': {$ref: '#/components/responses/TreeImport'}
-        '409': {$ref: '#/components/responses/Conflict', description: 'The attempt was given up, or has other znodes.'}
+        '409': {$ref: '#/components/responses/Conflict', description: 'The attempt was aborted, or has other znodes.'}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -121,8 +121,8 @@ components:
       required: [attempt, phase, znodes, checksum, zxid, maxDataBytes, maxZnodeBytes, containerDelayMillis]
       properties:
         attempt: {type: integer, format: int64, description: It counts the attempts. 0 before the first.}
-        phase: {type: string, description: '`loading`, `finished`, or `none` if the attempt was given up or there is none.'}
-        znodes: {type: integer, format: int64, description: So many the attempt has loaded.}
+        phase: {type: string, description: '`loading`, `finished`, or `none` if the attempt was aborted or there is none.'}
+        znodes: {type: integer, format: int64, description: The number of znodes that the attempt has loaded.}
         checksum: {type: string, description: Of these znodes.}
         zxid: {type: integer, format: int64, description: That of the tree.}
         whyUsed: {type: string, description: Why no import can begin. Missing if the tree is unused.}
@@ -131,15 +131,15 @@ components:
           type: integer
           format: int64
           description: The largest size of a znode, which counts its path, its data, its ACL and about 150 bytes.
-        maxAnswerBytes: {type: integer, format: int64, description: 'The largest answer of this node to a client, such as a list of children.'}
+        maxAnswerBytes: {type: integer, format: int64, description: 'The largest response of this node to a client, such as a list of children.'}
         containerDelayMillis: {type: integer, format: int64, description: This node's `flotilla.zookeeper.container-delay`.}
     TreeImportEnd:
       type: object
       required: [znodes, checksum, zxid]
       properties:
-        znodes: {type: integer, format: int64, description: So many were sent.}
+        znodes: {type: integer, format: int64, description: The number of znodes that were sent.}
         checksum:
           type: string
           pattern: '^[0-9a-f]{64}$'
-          description: The command line computes it from its source. Another client may copy it from the answer to its last page.
+          description: The command line computes it from its source. Another client may copy it from the response to its last page.
         zxid: {type: integer, format: int64, description: The tree continues at this zxid or a higher one.}

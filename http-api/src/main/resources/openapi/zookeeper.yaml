@@ -1,6 +1,6 @@
 tags:
   - name: zookeeper
-    description: The tree and the sessions of ZooKeeper's clients. These routes bypass the ACLs of the tree.
+    description: The tree and the sessions of ZooKeeper clients. These routes bypass the ACLs of the tree.
 
 paths:
   /v1/zookeeper/ports:
@@ -12,7 +12,7 @@ paths:
       security: [token: [admin]]
       responses:
         '200':
-          description: The connection string, and what each node has answered.
+          description: The connection string, and what each node has returned.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ZooKeeperPorts'}
@@ -145,7 +145,7 @@ components:
     ZooKeeperLimit:
       name: limit
       in: query
-      description: The most items of the page. It also ends after 256 KiB of names.
+      description: The maximum number of items in the page. It also ends after 256 KiB of names.
       schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
 
   schemas:
@@ -160,7 +160,7 @@ components:
       properties:
         connectionString:
           type: string
-          description: The addresses of the nodes that have answered and have the port. Empty if there are none.
+          description: The addresses of the nodes that have responded and have the port. Empty if there are none.
           examples: ['10.0.0.1:2181,10.0.0.2:2181']
         nodes:
           type: array
@@ -171,7 +171,7 @@ components:
       properties:
         id: {type: string, description: The node.}
         answered: {type: boolean}
-        address: {type: [string, 'null'], description: 'Null if the port is off, or if the node has not answered.'}
+        address: {type: [string, 'null'], description: 'Null if the port is disabled, or if the node has not responded.'}
     ZooKeeperSummary:
       type: object
       required: [zxid, znodes, ephemerals, sessions, bytes]
@@ -180,7 +180,7 @@ components:
         znodes: {type: integer, format: int64}
         ephemerals: {type: integer, format: int64}
         sessions: {type: integer, format: int64}
-        bytes: {type: integer, format: int64, description: About the memory that each replica needs.}
+        bytes: {type: integer, format: int64, description: The approximate memory that each replica needs.}
     Znode:
       type: object
       required: [path, kind, ttlMillis, hasData, stat, acl, aclEntries]

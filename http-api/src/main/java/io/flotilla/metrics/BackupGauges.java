@@ -21,7 +21,7 @@ public final class BackupGauges implements GaugeRefresh {
 
   public BackupGauges(MeterRegistry registry, BackupNotesClient notes) {
     this.gauge = MultiGauge.builder("flotilla.backup.last.timestamp").baseUnit("seconds")
-        .description("The moment of the newest complete backup that a command has verified and stored; 0 without one")
+        .description("The time of the newest complete backup that a command has verified and stored; 0 without one")
         .register(registry);
     this.notes = notes;
   }

@@ -48,7 +48,7 @@ public final class EtcdGauges implements GaugeRefresh {
           gauge("revision", "the latest revision", State::revision),
           gauge("compacted.revision", "reads and watchers below this revision fail", each -> Math.max(0, each.floor())),
           gauge("keys", "keys that exist", each -> each.usage().keys()),
-          gauge("leases", "leases that have not ended", State::leases),
+          gauge("leases", "active leases", State::leases),
           gauge("live.bytes", "the current keys and values", each -> each.usage().liveBytes()),
           gauge("stored.bytes", "the keys and values of all versions that have not been swept",
               each -> each.usage().storedBytes()));

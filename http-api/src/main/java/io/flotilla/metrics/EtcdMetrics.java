@@ -47,7 +47,7 @@ public final class EtcdMetrics implements GatewayEvents {
   }
 
   private Counter counterOf(Code code) {
-    return Counter.builder("flotilla.etcd.errors").description("calls that have ended with an error")
+    return Counter.builder("flotilla.etcd.errors").description("failed calls")
         .tag("code", code.name().toLowerCase(Locale.ROOT)).register(registry);
   }
 
@@ -56,8 +56,8 @@ public final class EtcdMetrics implements GatewayEvents {
     gauge("connections", "open connections", () -> port.status().connections());
     gauge("calls", "open calls, including streams", () -> port.status().calls());
     gauge("watchers", "watchers of this node's clients", () -> gateway.status().watchers());
-    gauge("request.bytes.in.flight", "memory of requests without an answer", () -> port.status().requestBytes());
-    gauge("answer.bytes.in.flight", "memory of answers and events that clients have not taken",
+    gauge("request.bytes.in.flight", "memory used by requests in progress", () -> port.status().requestBytes());
+    gauge("answer.bytes.in.flight", "memory used by responses and events that clients have not read",
         () -> gateway.status().answerBytes());
   }
 

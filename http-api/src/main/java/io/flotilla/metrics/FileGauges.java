@@ -34,7 +34,7 @@ public final class FileGauges implements GaugeRefresh {
     this.admin = admin;
     own = admin.ownStatus();
     total("objects", "objects in all buckets", Totals::objects);
-    total("live.bytes", "bytes that are named or pinned, without their copies", Totals::liveBytes);
+    total("live.bytes", "file data that is referenced or pinned, without its copies", Totals::liveBytes);
     total("short.chains", "chunks with too few copies", Totals::shortChains);
     counter("in.bytes", "data that this node has written for clients", admin::bytesIn);
     counter("out.bytes", "data that this node has read for clients", admin::bytesOut);
@@ -44,7 +44,7 @@ public final class FileGauges implements GaugeRefresh {
     gauge("pending.copies", "chunks that this node must still rebuild", () -> own.repairs().pendingCopies());
     gauge("unreadable.pieces", "pieces for which this node finds no good copy", () -> own.repairs().unreadablePieces());
     gauge("round.age.seconds", "time since the last round ended", () -> own.repairs().sinceRound().toSeconds());
-    gauge("scrub.age.seconds", "time since the last pass of scrubbing ended", () -> own.scrubbing().sincePass().toSeconds());
+    gauge("scrub.age.seconds", "time since the last scrubbing pass finished", () -> own.scrubbing().sincePass().toSeconds());
   }
 
   /** While the disk or the namespace is slow, the gauges keep their former values, and no second read starts. */

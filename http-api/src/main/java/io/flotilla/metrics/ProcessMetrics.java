@@ -28,7 +28,7 @@ public final class ProcessMetrics {
         .register(registry);
     // The maxima of the pools do not add up to this. With ZGC, each of the two generations reports the whole heap.
     Gauge.builder("flotilla.heap.max", Runtime.getRuntime()::maxMemory).baseUnit("bytes")
-        .description("the largest size of the heap")
+        .description("the maximum heap size")
         .register(registry);
   }
 

@@ -14,9 +14,9 @@ public final class RegisterMetrics implements RegisterEvents {
 
   public RegisterMetrics(MeterRegistry registry) {
     Gauge.builder("flotilla.register.names", storedNames::get)
-        .description("names that this node stores, with or without a value").register(registry);
+        .description("registers that this node stores, with or without a value").register(registry);
     retries = Counter.builder("flotilla.register.retries")
-        .description("further attempts of requests, after a refusal or a timeout").register(registry);
+        .description("request retries, after a refusal or a timeout").register(registry);
     sweeps = Counter.builder("flotilla.register.sweeps")
         .description("sweeps that this node has completed").register(registry);
   }

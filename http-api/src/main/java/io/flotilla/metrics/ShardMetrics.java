@@ -22,7 +22,7 @@ public final class ShardMetrics implements MoveEvents {
 
   public ShardMetrics(MeterRegistry registry) {
     shards = MultiGauge.builder("flotilla.shards").description("shards that a group serves").register(registry);
-    moves = Counter.builder("flotilla.shard.moves").description("moves that have ended, by outcome").withRegistry(registry);
+    moves = Counter.builder("flotilla.shard.moves").description("finished moves, by outcome").withRegistry(registry);
     frozenTime = Timer.builder("flotilla.shard.move.stall").description("time in which no group served the keys of a moving shard").register(registry);
     movedBytes = Counter.builder("flotilla.shard.moved").baseUnit("bytes").description("bytes that were copied to other groups").register(registry);
   }

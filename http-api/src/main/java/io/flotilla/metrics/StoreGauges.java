@@ -52,13 +52,13 @@ public final class StoreGauges implements GaugeRefresh {
 
   private List<Meter> register(String id) {
     return List.of(
-        gauge(id, "leases", "leases that have not ended", StoreStatistics::leases),
+        gauge(id, "leases", "active leases", StoreStatistics::leases),
         gauge(id, "locks.waiting", "leases in the queues of locks", StoreStatistics::waitingForLocks),
         gauge(id, "transactions.undecided", "transactions that have locked keys in the group", StoreStatistics::undecidedVotes),
         gauge(id, "history.bytes", "size of the changes that are kept for watchers", StoreStatistics::historyBytes),
         gauge(id, "history.seconds", "the group's time from the oldest kept change to the latest write", figures -> figures.historyMillis() / 1000.0),
         FunctionCounter.builder("flotilla.leases.expired", latest, all -> all.get(id).expiredLeases())
-            .description("leases that were not renewed in time").tag("group", id).register(registry));
+            .description("leases that have expired").tag("group", id).register(registry));
   }
 
   private Meter gauge(String groupId, String name, String description, ToDoubleFunction<StoreStatistics> value) {

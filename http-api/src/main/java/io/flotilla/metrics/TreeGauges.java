@@ -52,12 +52,12 @@ public final class TreeGauges implements GaugeRefresh {
 
   private List<Meter> register() {
     return List.of(
-        gauge("sessions", "sessions that have not ended", TreeReply.Summary::sessions),
+        gauge("sessions", "active sessions", TreeReply.Summary::sessions),
         gauge("znodes", "znodes of all kinds", TreeReply.Summary::znodes),
         gauge("ephemerals", "ephemeral znodes", TreeReply.Summary::ephemerals),
         gauge("tree.bytes", "memory of the znodes and sessions", TreeReply.Summary::sizeBytes),
         FunctionCounter.builder("flotilla.zookeeper.sessions.expired", latest, summary -> summary.get().expiredSessions())
-            .description("sessions that were not renewed in time").register(registry));
+            .description("sessions that have expired").register(registry));
   }
 
   private Meter gauge(String name, String description, ToLongFunction<TreeReply.Summary> value) {

@@ -29,7 +29,7 @@ public final class ZooKeeperMetrics implements GatewayEvents {
 
   public ZooKeeperMetrics(MeterRegistry registry) {
     this.registry = registry;
-    requests = Timer.builder("flotilla.zookeeper.requests").description("count and latency of answered requests")
+    requests = Timer.builder("flotilla.zookeeper.requests").description("count and latency of completed requests")
         .serviceLevelObjectives(Latencies.buckets()).withRegistry(registry);
     var _ = timerOf(Opcode.PING); // So that the metric exists before the first client.
   }
@@ -51,13 +51,13 @@ public final class ZooKeeperMetrics implements GatewayEvents {
   /** Registers the gauges. If the port's thread is busy, they keep their former values. */
   public GaugeRefresh show(ZooKeeperPort port, Gateway gateway) {
     gauge("connections", "open connections", () -> latest.connections());
-    gauge("request.bytes.in.flight", "memory of requests without an answer", () -> latest.requestBytes());
-    gauge("buffer.bytes", "memory of unsent answers and events, and of incomplete TLS records", () -> latest.bufferBytes());
+    gauge("request.bytes.in.flight", "memory used by requests in progress", () -> latest.requestBytes());
+    gauge("buffer.bytes", "memory used by unsent responses and events, and by incomplete TLS records", () -> latest.bufferBytes());
     gauge("watches", "watches of this node's connections", () -> gateway.status().watches());
-    gauge("feed.lag", "zxids by which this node's events are behind its newest answer", () -> gateway.status().feedLag());
+    gauge("feed.lag", "zxids by which this node's events are behind its newest response", () -> gateway.status().feedLag());
     for (CloseReason reason : CloseReason.values()) {
       FunctionCounter.builder("flotilla.zookeeper.connections.closed", this, metrics -> metrics.latest.closedFor(reason))
-          .description("connections that have ended").tag("reason", lower(reason)).register(registry);
+          .description("closed connections").tag("reason", lower(reason)).register(registry);
     }
     return _ -> port.status().thenAccept(status -> latest = status).toCompletableFuture()
         .completeOnTimeout(null, STATUS_MILLIS, TimeUnit.MILLISECONDS);

@@ -31,7 +31,7 @@ final class Certificates {
   private static void watch(ActorSystem<?> system, String port, TlsSettings tls, MeterRegistry metrics) {
     CertificateExpiry expiry = new CertificateExpiry("flotilla.%s.tls".formatted(port), tls);
     Gauge.builder("flotilla.tls.certificate.expiry", () -> expiry.expiry().getEpochSecond()).baseUnit("seconds").tag("port", port)
-        .description("when the port's certificate or one of its authorities expires, in seconds since 1970").register(metrics);
+        .description("when the port's certificate or one of its CAs expires, as Unix time in seconds").register(metrics);
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> expiry.look(Instant.now()),
         system.dispatchers().lookup(DispatcherSelector.blocking()));
   }

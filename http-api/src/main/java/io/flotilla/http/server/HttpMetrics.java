@@ -25,10 +25,10 @@ final class HttpMetrics {
   private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
 
   HttpMetrics(MeterRegistry registry, FairBudget budget, Connections connections, Watchers watchers) {
-    requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
+    requests = Timer.builder("flotilla.http.requests").description("count and latency of completed requests")
         .serviceLevelObjectives(Latencies.buckets()).withRegistry(registry);
     Gauge.builder("flotilla.http.request.bytes.in.flight", budget, FairBudget::heldBytes)
-        .description("bytes of request bodies and large answers in memory").register(registry);
+        .description("bytes of request bodies and large responses in memory").register(registry);
     Gauge.builder("flotilla.http.connections", connections, Connections::open)
         .description("open connections").register(registry);
     Gauge.builder("flotilla.watchers", watchers, Watchers::count).description("streams, long polls and requests that wait for a lock").register(registry);

@@ -22,7 +22,7 @@ final class PipelineMetrics {
   PipelineMetrics(MeterRegistry registry, LoadMeter load) {
     this.load = load;
     operations = Timer.builder("flotilla.http.pipeline.operations")
-        .description("count and latency of the answered lines of pipelines")
+        .description("count and latency of completed pipeline lines")
         .serviceLevelObjectives(Latencies.buckets()).withRegistry(registry);
     timerOf(new Labels("get", 200)); // So that the metric exists before the first pipeline.
   }

@@ -30,12 +30,12 @@ final class CallSeries {
     Tags tags = Tags.of("grpc_service", path.substring(1, slash), "grpc_method", path.substring(slash + 1), "grpc_type", type);
     Map<Code, Counter> handled = new EnumMap<>(Code.class);
     for (Code code : Code.values()) {
-      handled.put(code, Counter.builder("grpc.server.handled").description("calls that have ended").tags(tags)
+      handled.put(code, Counter.builder("grpc.server.handled").description("completed calls").tags(tags)
           .tag("grpc_code", code.goName()).register(registry));
     }
     Optional<Timer> duration = method.mayWait() ? Optional.empty()
         : Optional.of(EtcdSeries.histogram("grpc.server.handling", "latency of calls, without streams and waits for locks").tags(tags).register(registry));
-    return new OfMethod(Counter.builder("grpc.server.started").description("calls that have begun").tags(tags).register(registry), handled, duration);
+    return new OfMethod(Counter.builder("grpc.server.started").description("started calls").tags(tags).register(registry), handled, duration);
   }
 
   void started(Method method) {

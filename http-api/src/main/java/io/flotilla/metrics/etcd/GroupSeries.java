@@ -51,7 +51,8 @@ final class GroupSeries {
     FunctionCounter.builder("etcd.server.proposals.applied", applied, AtomicLong::get).description("the applied index").register(registry);
     gauge("etcd.mvcc.db.total.size.in.bytes", "all stored keys and values", () -> storedBytes);
     gauge("etcd.mvcc.db.total.size.in.use.in.bytes", "the same, because nothing needs defragmenting", () -> storedBytes);
-    gauge("etcd.server.quota.backend.bytes", "the stored bytes, and the room on this node's disk", () -> Math.max(1, storedBytes + node.roomBytes()));
+    gauge("etcd.server.quota.backend.bytes", "the stored bytes, and the free space on this node's disk",
+        () -> Math.max(1, storedBytes + node.roomBytes()));
   }
 
   private void gauge(String name, String description, Supplier<Number> value) {
@@ -78,9 +79,9 @@ final class GroupSeries {
 
   private CompletionStage<Void> probe(String peer) {
     Tags to = Tags.of("To", Long.toHexString(Replicas.memberIdOf(peer)));
-    Timer roundTrips = EtcdSeries.histogram("etcd.network.peer.round.trip.time", "time until a replica answers the question of a scrape")
+    Timer roundTrips = EtcdSeries.histogram("etcd.network.peer.round.trip.time", "latency of a replica's response to the query of a scrape")
         .tags(to).register(registry);
-    Counter failures = Counter.builder("etcd.network.peer.sent.failures").description("such questions without an answer").tags(to).register(registry);
+    Counter failures = Counter.builder("etcd.network.peer.sent.failures").description("such queries without a response").tags(to).register(registry);
     remember(peer, List.of(roundTrips, failures));
     long askedNanos = System.nanoTime();
     return replicas.statusOf(peer).thenAccept(answer -> {
