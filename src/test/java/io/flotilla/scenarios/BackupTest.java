@@ -54,7 +54,7 @@ class BackupTest {
     Former former;
     try (LocalCluster first = LocalCluster.start(folder.resolve("first"), 1, LocalCluster.PATIENT)) {
       former = fill(first);
-      assertThat(backup(first, "create", "first.gz").out()).contains("3,001 keys", "1 name");
+      assertThat(backup(first, "create", "first.gz").out()).contains("3,001 keys", "1 user");
     }
     try (LocalCluster large = LocalCluster.start(folder.resolve("large"), 5, "--groups=" + GROUPS, LocalCluster.PATIENT)) {
       refuseADamagedFile(large);
@@ -92,7 +92,7 @@ class BackupTest {
     Files.write(folder.resolve("cut.gz"), Arrays.copyOf(whole, whole.length / 2));
     Cli.Result refusal = run(cluster, "restore", "cut.gz");
     assertThat(refusal.status()).isEqualTo(1);
-    assertThat(refusal.err()).matches("(?s)cut.gz: line \\d+: the file is cut off.*");
+    assertThat(refusal.err()).matches("(?s)cut.gz: line \\d+: the file is truncated.*");
     assertThat(cluster.expect(200, "GET", "/v1/kv", "").path("items")).isEmpty();
     assertThat(cluster.expect(200, "GET", "/v1/shards", "").path("shards")).hasSize(1);
   }

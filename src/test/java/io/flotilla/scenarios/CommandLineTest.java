@@ -118,7 +118,7 @@ class CommandLineTest {
     Await.until("'up' has started its node", () -> Files.readString(output).contains("Ctrl-C stops all nodes."));
     up.toHandle().destroy();
     assertThat(up.waitFor()).isEqualTo(TERMINATED);
-    assertThat(output).content().contains("n1 stopped").doesNotContain("n1 ended");
+    assertThat(output).content().contains("n1 stopped").doesNotContain("n1 exited");
     assertThat(data.resolve("nodes.json")).doesNotExist();
   }
 

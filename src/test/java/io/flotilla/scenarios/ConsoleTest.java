@@ -396,7 +396,7 @@ class ConsoleTest {
     browser.check("overview");
     browser.driver.navigate().refresh();
     browser.awaitText("n2 no answer");
-    List.of("n2 does not answer, seen by n1 and n3", "has moved from g1 to g2", "n3 has started",
+    List.of("n2 does not respond, seen by n1 and n3", "has moved from g1 to g2", "n3 has started",
         "Version %s, up for".formatted(BuildInfo.version())).forEach(browser::awaitText);
     assertThat((List<?>) browser.driver.executeScript("return document.querySelector('time-chart').model.lines[1].values"))
         .as("the history of n2").anyMatch(Objects::nonNull);

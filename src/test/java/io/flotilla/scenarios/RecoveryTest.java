@@ -51,7 +51,7 @@ class RecoveryTest {
       assertThat(refusal(cluster, 400, body)).startsWith("body at /");
     }
     assertThat(refusal(cluster, 400, "{'lost':['n1','n4','n9']}")).contains("[n9] does not exist");
-    assertThat(refusal(cluster, 409, "{'lost':['n1','n4','n2']}")).contains("answering: n2");
+    assertThat(refusal(cluster, 409, "{'lost':['n1','n4','n2']}")).contains("reachable: n2");
     Cli.Result unconfirmed = recover(cluster, "--json");
     assertThat(unconfirmed.status()).isEqualTo(2);
     assertThat(unconfirmed.err()).contains("add --yes");

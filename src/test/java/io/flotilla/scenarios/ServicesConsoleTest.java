@@ -59,7 +59,7 @@ class ServicesConsoleTest {
       browser.press("Sessions");
       browser.awaitText("No sessions");
       cluster.nodes().kill("n2");
-      List.of("No answer from n2. The string may be incomplete", "the group zk_1 has not answered").forEach(browser::awaitText);
+      List.of("No answer from n2. The string may be incomplete", "the group zk_1 has not responded").forEach(browser::awaitText);
       browser.check("zookeeper-without-majority");
     }
   }

@@ -84,7 +84,7 @@ public final class AccessLines {
     String name = line.text("name");
     String hash = line.text("hash");
     if (!names.containsKey(name)) {
-      throw line.wrong("name", "must be the name of an earlier line");
+      throw line.wrong("name", "must be a user from an earlier line");
     }
     if (!HASH.matcher(hash).matches()) {
       throw line.wrong("hash", "must be 64 hexadecimal digits");

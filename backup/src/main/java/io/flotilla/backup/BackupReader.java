@@ -165,7 +165,7 @@ public final class BackupReader implements Closeable {
 
   private void advance() throws IOException {
     byte[] text = lines.next().orElseThrow(() -> new BadFileException("line " + (lines.number() + 1),
-        "the file is cut off: the last line, with the checksum, is missing"));
+        "the file is truncated: the last line, with the checksum, is missing"));
     plain = keys == 0 ? Optional.empty() : PlainKeyLine.read(text).filter(saved -> isInOrder(saved) && !isTooNew(saved));
     if (plain.isEmpty()) {
       line = lines.parse(text);
@@ -181,7 +181,7 @@ public final class BackupReader implements Closeable {
 
   private SavedKey readKey() throws BadFileException {
     if (!line.has("key")) {
-      throw line.refused(AccessLines.isOne(line) ? "names and tokens must come before the keys"
+      throw line.refused(AccessLines.isOne(line) ? "users and tokens must come before the keys"
           : "unknown kind of line, with the fields " + line.names());
     }
     SavedKey saved = KeyLines.read(line);

@@ -73,7 +73,7 @@ public final class Fields {
 
   /** Why the parser has failed, for users. */
   public static String reasonOf(JsonProcessingException malformed) {
-    return isCutOff(malformed) ? "the JSON is cut off"
+    return isCutOff(malformed) ? "the JSON is truncated"
         : "malformed JSON: " + shown(INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll(""), 2 * MAX_SHOWN_LENGTH);
   }
 

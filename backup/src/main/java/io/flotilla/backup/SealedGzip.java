@@ -126,7 +126,7 @@ final class SealedGzip {
     }
 
     private static BadFileException refusal(IOException damaged) {
-      return new BadFileException(damaged instanceof EOFException ? "the file is cut off"
+      return new BadFileException(damaged instanceof EOFException ? "the file is truncated"
           : "the file is damaged: " + damaged.getMessage());
     }
   }

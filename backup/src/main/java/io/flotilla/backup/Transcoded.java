@@ -26,7 +26,7 @@ final class Transcoded extends BlockStream {
       int count = text.read(chars); // A decoder never splits a surrogate pair.
       return new String(chars, 0, Math.max(0, count)).getBytes(UTF_8);
     } catch (CharacterCodingException _) {
-      throw new BadFileException("the text in %s is cut off or damaged, here or soon after".formatted(charset));
+      throw new BadFileException("the text in %s is truncated or damaged, here or soon after".formatted(charset));
     }
   }
 

@@ -23,7 +23,7 @@ class BackupDamageTest {
     byte[] file = Samples.backupOf(Samples.KEYS);
 
     for (int length = 2; length < file.length; length++) {
-      assertRefused(Arrays.copyOf(file, length), "length " + length).hasMessageContaining("cut off");
+      assertRefused(Arrays.copyOf(file, length), "length " + length).hasMessageContaining("truncated");
     }
   }
 
@@ -83,7 +83,7 @@ class BackupDamageTest {
       }
     }
 
-    assertRefused(file.toByteArray(), "unfinished").hasMessageMatching("line \\d{3}: the file is cut off");
+    assertRefused(file.toByteArray(), "unfinished").hasMessageMatching("line \\d{3}: the file is truncated");
   }
 
   /** Replaces up to eight bytes by up to eight others. */

@@ -114,7 +114,7 @@ class BackupFileTest {
       "name":"shop","read"   | "name":"ops","read"   | line 3: name = "ops": must appear only once
       "admin":true           | "admin":1             | line 2: admin = 1: must be true or false
       ["cart/"]              | [7]                   | line 3: write = [7]: must be a string
-      "name":"ops","hash"    | "name":"x","hash"     | line 4: name = "x": must be the name of an earlier line
+      "name":"ops","hash"    | "name":"x","hash"     | line 4: name = "x": must be a user from an earlier line
       "hash":"ab             | "hash":"              | line 4: hash = "abab
       "MQ=="                 | "MQ"                  | line 7: value is not base64
       "MQ=="                 | "M*=="                | line 7: value is not base64
@@ -123,7 +123,7 @@ class BackupFileTest {
       "key":"a",             | "key":"a","key":"b",  | line 7: malformed JSON: Duplicate field 'key'
       "key":"a",             | "key":"a","ttl":1,    | line 7: unknown field 'ttl'
       "key":"a",             | "table":"a",          | line 7: unknown kind of line, with the fields [table, value,
-      "key":"a",             | "name":"a",           | line 7: names and tokens must come before the keys
+      "key":"a",             | "name":"a",           | line 7: users and tokens must come before the keys
       "key":"empty"          | "key":"a"             | line 8: key = "a": must be above the previous key, 'a'
       "version":3            | "version":0           | line 6: version = 0: must be a whole number from 1
       "version":3,           | ``                    | line 6: version is missing
@@ -145,7 +145,7 @@ class BackupFileTest {
   void theLastLineMustBeThereAndBeLast() throws IOException {
     String text = Samples.unpacked(Samples.backupOf(Samples.KEYS));
 
-    assertRefused(text.substring(0, text.indexOf("{\"keys\"")).getBytes(UTF_8), "line 12: the file is cut off");
+    assertRefused(text.substring(0, text.indexOf("{\"keys\"")).getBytes(UTF_8), "line 12: the file is truncated");
     assertRefused((text + text).getBytes(UTF_8), "line 13: nothing may follow");
     assertRefused(text.getBytes(ISO_8859_1), "line 3: byte 30 is not UTF-8");
   }

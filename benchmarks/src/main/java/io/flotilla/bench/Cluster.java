@@ -90,7 +90,7 @@ final class Cluster {
           if (response.statusCode() == 200) {
             return JSON.readTree(response.body());
           }
-          last = new IOException("%s%s answered %d: %s".formatted(endpoint, path, response.statusCode(), response.body()));
+          last = new IOException("%s%s returned %d: %s".formatted(endpoint, path, response.statusCode(), response.body()));
         } catch (IOException e) {
           last = new IOException("%s%s: %s".formatted(endpoint, path, e), e);
         }

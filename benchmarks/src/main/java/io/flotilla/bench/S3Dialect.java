@@ -49,7 +49,7 @@ final class S3Dialect implements Dialect {
     try (HttpClient http = HttpClient.newHttpClient()) {
       response = http.send(request, HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
-      throw new IOException(endpoint + " does not answer", e);
+      throw new IOException(endpoint + " does not respond", e);
     }
     if (response.statusCode() != HttpURLConnection.HTTP_OK && response.statusCode() != HttpURLConnection.HTTP_CONFLICT) {
       throw new IOException("cannot create %s: status %s, %s".formatted(request.uri(), response.statusCode(), response.body()));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Tells the user what a conversion has kept and dropped, and what is left to do. */
 final class Report {
   private static final List<String> DROPPED = List.of(
-      "Dropped the retry sessions: a write from before the stop is applied again if a client repeats it now.",
+      "Dropped the retry sessions: a write from before the stop is applied again if a client retries it now.",
       "Dropped the list of jobs: the output of finished jobs stays, and unfinished jobs must be submitted again.");
   private static final Set<String> OF_NODE =
       Set.of("FORMAT", "LOCK", "replicas", "replicas.next", "rocksdb", "spool", "mapreduce", "mapreduce-jobs");

@@ -107,7 +107,7 @@ class BackupCreateTest {
   @Test
   void aBackupThatAlwaysBreaksLeavesNoFile() throws IOException {
     assertThat(create(200, wholeBackup(), Integer.MAX_VALUE)).isEqualTo(1);
-    assertThat(cli.err()).contains("broke off 3 times", "cut off");
+    assertThat(cli.err()).contains("broke off 3 times", "truncated");
     assertThat(folder).isEmptyDirectory();
   }
 

@@ -42,7 +42,7 @@ class KvTransferCommandsTest {
       {'key':'a','value':''}              | --prefix b              | the input has 1 key, but none with the prefix 'b'
       {'key':'a','value':'','lease':'x'}  | --prefix a              | all selected keys have a lease
       {'header':{}}                       | --from etcd --prefix a  | the input has no keys
-      {'key':'a','value':'','first':true} | --overwrite             | the export is cut off
+      {'key':'a','value':'','first':true} | --overwrite             | the export is truncated
       {'key':'a','value':''}              | --prefix a --to-prefix= | line 1: with --to-prefix, the key has 0 bytes
       """)
   void anImportOfNothingOrOfAPartSendsNoRequest(String input, String options, String reason) throws IOException {

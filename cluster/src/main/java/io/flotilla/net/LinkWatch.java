@@ -94,7 +94,7 @@ public final class LinkWatch {
     unanswered.keySet().retainAll(addresses);
     for (Address address : dueAmong(addresses)) {
       if (unanswered.merge(address, 1, Integer::sum) > PROBES_PER_TIMEOUT) {
-        LOG.warn("{} has not answered for {} s, so the connections to it are replaced", destinationOf(address), timeout.toSeconds());
+        LOG.warn("{} has not responded for {} s, so the connections to it are replaced", destinationOf(address), timeout.toSeconds());
         unanswered.remove(address);
         sockets.reset(destinationOf(address));
       } else {

@@ -50,7 +50,7 @@ record Pem(String path, String text) {
   private byte[] encodedCertificates() throws CertificateException {
     List<String> blocks = CERTIFICATE.matcher(text).results().map(block -> block.group(1)).toList();
     if (!blocks.isEmpty() && blocks.size() != text.split("CERTIFICATE-----", -1).length / 2) {
-      throw new CertificateException("one is cut off");
+      throw new CertificateException("one is truncated");
     }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (String block : blocks) {

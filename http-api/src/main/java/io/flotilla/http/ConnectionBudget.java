@@ -41,7 +41,7 @@ public record ConnectionBudget(int served, int watchers, int spare) {
       return new ConnectionBudget(served, watchers, spare);
     }
     int fewer = Math.min(served, Math.max(room / 2, room - watchers));
-    LOG.warn("The limit of {} open files (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
+    LOG.warn("The open-file limit of {} (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
         files.limit(), fewer, room - fewer, served, watchers);
     return new ConnectionBudget(fewer, room - fewer, spare);
   }

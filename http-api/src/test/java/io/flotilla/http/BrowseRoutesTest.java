@@ -189,7 +189,7 @@ class BrowseRoutesTest {
   void aMissingTreeDiffersFromOneThatDoesNotAnswer() {
     try (TestServer own = new TestServer("")) {
       own.tree.hasLeader = false;
-      assertRefused(own, "summary", 503, "the group zk_1 has not answered");
+      assertRefused(own, "summary", 503, "the group zk_1 has not responded");
       own.tree.knowGroups("meta");
       assertRefused(own, "summary", 404, "flotilla.zookeeper.port");
       assertThat(get(own, "ports").get("nodes")).hasSize(4);

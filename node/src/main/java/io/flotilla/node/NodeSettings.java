@@ -228,7 +228,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     long witnesses = voters.stream().filter(PeerId::isWitness).count();
     if (witnesses > 1 || (witnesses == 1 && voters.size() < 3)) {
       throw new IllegalArgumentException(
-          "%s has %s: must have at most one witness, and at least two data nodes beside it".formatted(INITIAL_NODES, voters));
+          "%s has %s: must have at most one witness, and at least two data nodes in addition".formatted(INITIAL_NODES, voters));
     }
     founding.put(Registry.META, voters);
     for (int number = 1; number <= groups; number++) {

@@ -47,7 +47,7 @@ final class UnknownKeys {
       if (top.equals(OWN)) {
         pathsIn(operator, top).forEach(keys::checkOwn);
       } else if (top.equals("pekko") && resolved.hasPath(HTTP_LIBRARY) && !reference.hasPath(HTTP_LIBRARY)) {
-        LOG.warn("The block {} has no effect, because the REST API has its keys in flotilla.http", HTTP_LIBRARY);
+        LOG.warn("The block {} has no effect, because the REST API has its settings in flotilla.http", HTTP_LIBRARY);
       } else if (!BLOCKS.contains(top) && !isSubstituted(top, text)) {
         pathsIn(reference.root().containsKey(top) ? operator : resolved, top).forEach(keys::checkStray);
       }
@@ -84,7 +84,7 @@ final class UnknownKeys {
     if (path.contains("dispatcher") || path.contains("mailbox")) {
       return; // Another key may name this block.
     }
-    LOG.warn("The configuration key {} has no effect: a key must begin with flotilla. or pekko.", path);
+    LOG.warn("The setting {} has no effect: a setting must begin with flotilla. or pekko.", path);
   }
 
   private static String plain(String path) {
@@ -100,7 +100,7 @@ final class UnknownKeys {
   }
 
   private static IllegalArgumentException unknown(String path, Optional<String> meant) {
-    return new IllegalArgumentException("unknown configuration key %s; application.conf lists all keys%s"
+    return new IllegalArgumentException("unknown setting %s; application.conf lists all settings%s"
         .formatted(path, meant.map(key -> ". Did you mean " + key + "?").orElse("")));
   }
 

@@ -100,7 +100,7 @@ public final class Variables {
       if (isServiceLink(name)) {
         warnings.add("The variable %s is ignored, because it is the link of a Kubernetes service".formatted(name));
       } else if (!keys.containsKey(name) && !UnknownKeys.isSubstituted(name, substitutions)) {
-        warnings.add("The variable %s has no effect, because no configuration key has this name%s".formatted(name,
+        warnings.add("The variable %s has no effect, because no setting has this name%s".formatted(name,
             UnknownKeys.similarTo(name, keys.keySet()).map(meant -> ". Did you mean " + meant + "?").orElse("")));
       }
     }

@@ -64,7 +64,7 @@ class OldKeysTest {
       raft.journal-plugin = jdbc-journal   | flotilla.raft.journal-plugin = jdbc-journal: must be empty or
       raft.snapshot-plugin = jdbc-snapshot | flotilla.raft.snapshot-plugin = jdbc-snapshot: must be empty or
       mapreduce.backup.enabled = perhaps   | flotilla.mapreduce.backup.enabled = perhaps: must be on or off
-      raft.thrifty-dely = 1 ms             | unknown configuration key flotilla.raft.thrifty-dely""")
+      raft.thrifty-dely = 1 ms             | unknown setting flotilla.raft.thrifty-dely""")
   void whatCannotBeHonouredIsRefused(String old, String message) {
     assertThatThrownBy(() -> read(old)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining(message);
   }

@@ -101,10 +101,10 @@ class VariablesTest {
     assertThat(NodeSettings.from(variables.config()).http().port()).isEqualTo(8080);
     assertThat(variables.warnings(NOTHING)).containsExactly(
         "The variable FLOTILLA_HTTP_PORT is ignored, because it is the link of a Kubernetes service",
-        "The variable FLOTILLA_HTTP_TLS_PASWORD has no effect, because no configuration key has this name. "
+        "The variable FLOTILLA_HTTP_TLS_PASWORD has no effect, because no setting has this name. "
             + "Did you mean FLOTILLA_HTTP_TLS_PASSWORD?",
         "The variable FLOTILLA_PORT is ignored, because it is the link of a Kubernetes service",
-        "The variable FLOTILLA_SERVICE_HOST has no effect, because no configuration key has this name");
+        "The variable FLOTILLA_SERVICE_HOST has no effect, because no setting has this name");
   }
 
   @Test

@@ -59,7 +59,7 @@ public final class TextFile {
       return charset.equals(StandardCharsets.UTF_8)
           ? RawText.of(bytes) : charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new IOException("%s is text in %s, but it is cut off or damaged".formatted(file, charset), e);
+      throw new IOException("%s is text in %s, but it is truncated or damaged".formatted(file, charset), e);
     }
   }
 

@@ -33,7 +33,7 @@ class TextTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"1f8b0800 | compressed with gzip", "504b03041400 | a zip archive",
       "6100620063006400 | UTF-16 without a byte order mark", "3c0438044004200034043004 | UTF-16 without",
-      "610000006200000063000000 | UTF-32 or", "fffe610062 | UTF-16LE, but it is cut off"})
+      "610000006200000063000000 | UTF-32 or", "fffe610062 | UTF-16LE, but it is truncated"})
   void anotherKindOfFileIsRefusedByNameAndCause(String hex, String cause) throws IOException {
     Path file = Files.write(folder.resolve("file"), HexFormat.of().parseHex(hex));
 

@@ -191,7 +191,7 @@ class EverythingTest {
 
   private static void assertClosed(FullCluster cluster) throws Exception {
     for (String path : Stream.concat(OF_KEYS.stream(), Stream.of("/readyz/traffic")).toList()) {
-      assertThat(cluster.send("GET", path, "").body()).contains("closed until a restore ends");
+      assertThat(cluster.send("GET", path, "").body()).contains("closed until a restore completes");
     }
     for (int port : cluster.clientPorts()) {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -96,7 +96,7 @@ class RepositoryCommandsTest {
           %1$s
           run files cp -r s3://photos/ again --data new; diff -r in again && echo equal
           %1$s
-          """.formatted(up))).containsSubsequence("s3://photos/large is lost", "--accept-loss", "status 1", "closed until a restore ends",
+          """.formatted(up))).containsSubsequence("s3://photos/large is lost", "--accept-loss", "status 1", "closed until a restore completes",
           "the restore of another backup is unfinished", "Restored", "equal", "already has a cluster");
     } finally {
       script("run down --data new");

@@ -84,7 +84,7 @@ class EtcdSnapshotTest {
     }
     expectCyclesToBeRefused(Arrays.copyOf(whole, whole.length - 32));
 
-    assertThat(cluster.flotilla("etcd import damaged.db").err()).contains("damaged.db is refused at byte ", "the file is cut off");
+    assertThat(cluster.flotilla("etcd import damaged.db").err()).contains("damaged.db is refused at byte ", "the file is truncated");
     assertThat(cluster.flotilla("etcd import missing.db").err()).contains("missing.db does not exist");
     assertThat(revisionOf(flotilla.call(Method.RANGE, "{%s}".formatted(ALL)))).isEqualTo(1);
   }

@@ -91,7 +91,7 @@ class ExportAndImportTest {
     Map<String, String> messages = Map.of(
         "{\"key\":\"t/refused/x\",\"value\":\"?\"}", "value is not base64",
         line("t/refused/0", new byte[0]), "the key 't/refused/0' is also at line 1: must appear only once",
-        line("other", new byte[0]), "your name has no permission to write the key 'other'",
+        line("other", new byte[0]), "your user has no permission to write the key 'other'",
         line("t/refused/x", new byte[MAX_VALUE_BYTES + 1]),
             "value has 100001 bytes: must have at most 100000 (flotilla.kv.max-value-size)",
         line("t/refused/old", new byte[0]),
@@ -175,7 +175,7 @@ class ExportAndImportTest {
           """.formatted(relay.url()));
 
       assertThat(result.out()).isEqualTo("1\n1\n1\n");
-      assertThat(result.err()).contains("cannot write to standard output", "cut.jsonl: line 10: the JSON is cut off")
+      assertThat(result.err()).contains("cannot write to standard output", "cut.jsonl: line 10: the JSON is truncated")
           .doesNotContain("Exported");
     }
   }

@@ -28,7 +28,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** An X25519 identity of age. It encrypts for its own public key, which is stored nowhere in a backup. */
 public final class AgeKey implements Encryption {
-  static final String DAMAGED = "the encrypted bytes are damaged or cut off";
+  static final String DAMAGED = "the encrypted bytes are damaged or truncated";
 
   private static final String SECRET = "AGE-SECRET-KEY-1";
 
@@ -65,7 +65,7 @@ public final class AgeKey implements Encryption {
     try {
       return new AgeKey(lines.getFirst());
     } catch (GeneralSecurityException | IllegalArgumentException _) {
-      throw new BadFileException("the key is mistyped or cut off");
+      throw new BadFileException("the key is mistyped or truncated");
     }
   }
 

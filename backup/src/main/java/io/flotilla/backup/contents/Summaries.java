@@ -24,7 +24,7 @@ public final class Summaries {
         .formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
         withTree ? ", " + describeTree(summary) : "", withEtcd ? ", " + describeEtcd(summary) : "",
         parts.stream().map(part -> ", " + part).collect(Collectors.joining()),
-        Quantities.count(summary.names(), "name"), timeOf(summary));
+        Quantities.count(summary.names(), "user"), timeOf(summary));
   }
 
   public static String describeTree(BackupSummary summary) {

@@ -90,7 +90,7 @@ public record Repository(Storage storage) implements Closeable {
     byte[] stored = storage.underlying().read(ROOT, 0, MAX_ROOT_BYTES);
     boolean hasKey = storage.encryption().isOn();
     if (!hasKey && Content.isEncrypted(stored)) {
-      throw new CommandFailedException(storage + " is encrypted: name its key with --key-file or $FLOTILLA_BACKUP_KEY_FILE");
+      throw new CommandFailedException(storage + " is encrypted: specify its key with --key-file or $FLOTILLA_BACKUP_KEY_FILE");
     }
     if (hasKey && !Content.isEncrypted(stored)) {
       throw stored.length == 0 || stored[0] != '{' ? damagedRoot() : new CommandFailedException(storage + " is not encrypted, "

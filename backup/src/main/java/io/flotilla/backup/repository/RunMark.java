@@ -92,7 +92,7 @@ public final class RunMark implements Closeable {
 
   void requireHeld() throws IOException {
     if (storage.list(FOLDER).stream().noneMatch(item -> item.name().equals(name))) {
-      throw new CommandFailedException("this command has paused for so long that a prune has taken it for dead; repeat it");
+      throw new CommandFailedException("this command has paused for so long that a prune has assumed that it had died; rerun it");
     }
   }
 

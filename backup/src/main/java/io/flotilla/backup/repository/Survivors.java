@@ -88,7 +88,7 @@ final class Survivors {
     if (!faults.isEmpty()) {
       Set<String> reasons = new TreeSet<>(faults.values());
       throw new CommandFailedException(("%s, so nothing was deleted. 'backup verify' shows what is lost, and "
-          + "'backup create --full' makes a whole backup. To give up what is damaged, delete all versions of %s").formatted(
+          + "'backup create --full' makes a whole backup. To discard what is damaged, delete all versions of %s").formatted(
           String.join("; ", reasons), faults.keySet().stream().map(Manifest::nameOf).collect(Collectors.joining(" "))));
     }
   }

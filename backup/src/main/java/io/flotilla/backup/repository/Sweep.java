@@ -179,7 +179,7 @@ public final class Sweep {
     freedBytes += bytesOf(stored) - retainedBytes;
     if (!staying.isEmpty()) {
       notes.add(("Freed %s. The store refuses to delete %s, because of a retention or a missing permission. "
-          + "Each prune tries again. Its answer: %s").formatted(Quantities.bytes(freedBytes), describe(staying), refusals.peek().reason));
+          + "Each prune tries again. Its response: %s").formatted(Quantities.bytes(freedBytes), describe(staying), refusals.peek().reason));
     } else if (!stored.isEmpty()) {
       notes.add("Freed %s, including old versions.".formatted(Quantities.bytes(freedBytes)));
     }

@@ -167,7 +167,7 @@ final class BucketRestore implements Closeable {
     page.replaceAll(saved -> saved.pieces().stream().filter(lost::containsKey).findFirst().map(piece -> {
       String loss = "%s is lost, because %s is damaged or missing".formatted(FileTally.nameOf(bucket, saved), lost.get(piece).name());
       if (!acceptsLoss) {
-        throw new CommandFailedException(loss + ". To go on without such objects, repeat the command with --accept-loss");
+        throw new CommandFailedException(loss + ". To continue without such objects, rerun the command with --accept-loss");
       }
       context.say(loss + ".");
       lostVersions++;

@@ -17,7 +17,7 @@ final class FileLoader extends RecordLoader {
   @Override
   void requireRoom(boolean isInCluster) {
     if (backup.source().packs().isEmpty()) {
-      throw refusal("whose bytes are in a repository: name that instead of this file");
+      throw refusal("whose data is in a repository: specify that instead of this file");
     }
     if (!isInCluster) {
       throw refusal("but the cluster has no file store: start it with --files");

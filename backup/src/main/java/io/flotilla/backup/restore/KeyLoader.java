@@ -48,7 +48,7 @@ final class KeyLoader implements PartLoader {
     }
     long loadedKeys = begun.get().loadedKeys();
     context.say(loadedKeys > 0 ? "Continuing after %s.".formatted(Quantities.count(loadedKeys, "key"))
-        : "The cluster is closed until the restore ends. If it is stopped, repeat this command.");
+        : "The cluster is closed until the restore completes. If it is stopped, rerun this command.");
   }
 
   @Override
@@ -89,7 +89,7 @@ final class KeyLoader implements PartLoader {
   private void addNames(byte[] lines) throws IOException {
     List<String> differing = keys.addNames(lines);
     if (!differing.isEmpty()) {
-      context.say("These names exist with other permissions, so they stay as they are: %s.".formatted(String.join(", ", differing)));
+      context.say("These users exist with other permissions, so they stay as they are: %s.".formatted(String.join(", ", differing)));
     }
     if (!backup.options().withTokens()) {
       context.say("The backup's tokens are left out, because --tokens is not given. Create new ones with 'flotilla access'.");

@@ -49,7 +49,7 @@ final class PartLoad {
     if (loaded.missing().isEmpty()) {
       position += page.size();
       if (isLast ? !loaded.isDone() : loaded.records() != position) {
-        throw new CommandFailedException("another command is restoring %s too; repeat this one"
+        throw new CommandFailedException("another command is restoring %s too; rerun this one"
             .formatted(Parts.describe(part)));
       }
     }

@@ -89,10 +89,10 @@ public abstract sealed class Upload<T> implements AutoCloseable permits EtcdUplo
     }
     boolean wasInterrupted = Thread.interrupted(); // Otherwise the request would not be sent.
     try {
-      context.say(store.giveUp(attempt) ? "Gave up loading %s. %s".formatted(words.subject, words.afterGiveUp)
+      context.say(store.giveUp(attempt) ? "Aborted loading %s. %s".formatted(words.subject, words.afterGiveUp)
           : "Another import of %s has taken over.".formatted(words.subject));
     } catch (IOException | CommandFailedException failure) {
-      context.say("Could not give up loading %s (%s). If clients are still refused, repeat this command, or run: %s"
+      context.say("Could not abort loading %s (%s). If clients are still refused, rerun this command, or run: %s"
           .formatted(words.subject, failure.getMessage(), words.command));
     }
     if (wasInterrupted) {

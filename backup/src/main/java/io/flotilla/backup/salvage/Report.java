@@ -100,16 +100,16 @@ final class Report {
   }
 
   private String ofMeta(Optional<Rescue.Base> base) {
-    return "meta: " + salvage.meta().map(meta -> "the names and tokens " + originOf(meta.election()))
-        .or(() -> base.map(earlier -> "no replica is left. The names and tokens are from %s.".formatted(earlier.name())))
-        .orElse("no replica is left, so the names and tokens are lost.");
+    return "meta: " + salvage.meta().map(meta -> "the users and tokens " + originOf(meta.election()))
+        .or(() -> base.map(earlier -> "no replica is left. The users and tokens are from %s.".formatted(earlier.name())))
+        .orElse("no replica is left, so the users and tokens are lost.");
   }
 
   private String ofGroup(Survivor group, Map<Source, Spool.Section> fromReplicas) {
     long keys = fromReplicas.entrySet().stream().filter(entry -> entry.getKey().group().equals(Optional.of(group.id())))
         .mapToLong(entry -> entry.getValue().keys()).sum();
     String name = group.id().name() + (salvage.isRemoved(group.id()) ? " (removed)" : "");
-    String remark = group.isClosed() ? " It is closed for a restore that has not ended, so keys may be missing." : "";
+    String remark = group.isClosed() ? " It is closed for an unfinished restore, so keys may be missing." : "";
     return "%s: %s %s%s".formatted(name, count(keys), originOf(group.election()), remark);
   }
 
@@ -136,7 +136,7 @@ final class Report {
       case PARTIAL -> "incomplete, because %s has only some of these keys.".formatted(groupOf(source));
       case OUTDATED -> "outdated, because %s has these keys only as they were before they moved to %s."
           .formatted(groupOf(source), other);
-      case IN_MOVE -> "from %s, in the middle of a move. If the move went on in %s, keys or writes may be missing."
+      case IN_MOVE -> "from %s, in the middle of a move. If the move continued in %s, keys or writes may be missing."
           .formatted(groupOf(source), other);
       case CURRENT, MINORITY -> throw new IllegalArgumentException("the line of its group says all about " + source);
     };

@@ -42,7 +42,7 @@ final class EtcdSaver implements PartSaver {
   public CompletionStage<?> begin() {
     return EtcdBackup.begin(group, id, nanos).handle((backup, failure) -> {
       if (failure != null) {
-        throw PartRefusal.temporary("the group %s has not answered in time%s".formatted(EtcdGroup.ID, ADVICE));
+        throw PartRefusal.temporary("the group %s has not responded in time%s".formatted(EtcdGroup.ID, ADVICE));
       }
       begun = backup;
       return backup.orElseThrow(() -> PartRefusal.lasting("an import of etcd's keys is in progress" + ADVICE));

@@ -22,7 +22,7 @@ final class NameSaver implements PartSaver {
 
   @Override
   public String subject() {
-    return "the names";
+    return "the users";
   }
 
   @Override

@@ -78,7 +78,7 @@ public final class NodeBackups {
     chosen.forEach(part -> saved.addAll(part.groupIds()));
     List<String> lacking = parts.groupIds().get().stream().filter(id -> GroupKinds.isOfService(id) && !saved.contains(id)).toList();
     if (!lacking.isEmpty()) {
-      throw PartRefusal.lasting(("this backup cannot contain the state of %s; to save the keys and names without "
+      throw PartRefusal.lasting(("this backup cannot contain the state of %s; to save the keys and users without "
           + "it, add --keys-only, or keys-only=true in a URL. From level 3 on, parts=all saves it")
           .formatted(String.join(", ", lacking)));
     }

@@ -51,7 +51,8 @@ public final class AccessCommand {
     Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
     access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
         .map(AccessCommand::describe).collect(Collectors.joining(", "))));
-    cluster.print(access, table.text() + (access.path("accessControl").asBoolean() ? "" : "\nThis node checks no names: flotilla.access is not on."));
+    cluster.print(access, table.text()
+        + (access.path("accessControl").asBoolean() ? "" : "\nThis node does not authenticate users: flotilla.access is not on."));
   }
 
   @Command(name = "add", description = "Adds a user, or replaces its permissions.")
@@ -73,7 +74,7 @@ public final class AccessCommand {
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
     DatedChange change = cluster.ofNames();
     if (!change.state().path("names").findValuesAsText("name").contains(name)) { // The node could take the request for a repeated one.
-      throw new CommandFailedException("the name %s does not exist".formatted(name));
+      throw new CommandFailedException("the user %s does not exist".formatted(name));
     }
     cluster.print(Endpoints.ok(change.send(Request.of("DELETE", path("access", name)))), name + " is removed.");
     cluster.warnIfOpen();

@@ -60,7 +60,7 @@ public final class NodesCommand {
 
   private static String chunksLeft(JsonNode chunks) {
     if (chunks.isNull()) {
-      return "; the file store does not answer, so its chunks are unknown";
+      return "; the file store does not respond, so its chunks are unknown";
     }
     return chunks.asLong() == 0 ? "" : ", and %s %s of files".formatted(chunks, chunks.asLong() == 1 ? "chunk" : "chunks");
   }

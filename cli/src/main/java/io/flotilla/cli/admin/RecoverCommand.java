@@ -88,7 +88,7 @@ public final class RecoverCommand implements Callable<Integer> {
     if (!Terminal.isThere()) {
       throw usage("There is no terminal to ask for confirmation; add --yes. " + DANGER);
     }
-    cluster.sayProgress("The cluster will go on without %s.%n%s%nType yes to continue:".formatted(listed(lost), DANGER));
+    cluster.sayProgress("The cluster will continue without %s.%n%s%nType yes to continue:".formatted(listed(lost), DANGER));
     String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
     if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
       throw new CommandFailedException("Cancelled. Nothing was changed.");
@@ -100,7 +100,7 @@ public final class RecoverCommand implements Callable<Integer> {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
         if (!timer.isShutdown()) {
-          cluster.sayProgress("Interrupted. The node may go on for up to a minute. Repeat the command to finish the recovery.");
+          cluster.sayProgress("Interrupted. The node may continue for up to a minute. Rerun the command to finish the recovery.");
         }
       }, "on-interrupt"));
       cluster.sayProgress("recovering without " + listed(lost));

@@ -26,7 +26,7 @@ public final class TransactionsCommand implements Callable<Integer> {
     report.path("transactions").forEach(open -> table.row(open.path("id").asText(),
         Quantities.time(Duration.ofMillis(open.path("ageMillis").asLong())), list(open.path("groups")), list(open.path("waitingFor")), list(open.path("keys"))));
     cluster.print(report, (report.path("transactions").isEmpty() ? "No undecided transaction was found." : table.text())
-        + (report.path("silentGroups").isEmpty() ? "" : "%nThese groups do not answer: %s.".formatted(list(report.path("silentGroups")))));
+        + (report.path("silentGroups").isEmpty() ? "" : "%nThese groups do not respond: %s.".formatted(list(report.path("silentGroups")))));
     return 0;
   }
 }

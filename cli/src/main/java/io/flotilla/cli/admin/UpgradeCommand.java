@@ -110,7 +110,7 @@ public final class UpgradeCommand implements Callable<Integer> {
   private static String describe(JsonNode status) {
     Tables nodes = new Tables("NODE", "VERSION", "HIGHEST LEVEL", "FOLDER LEVEL");
     for (JsonNode node : status.path("nodes")) {
-      nodes.row(node.path("id").asText(), node.path("version").asText("no answer"), node.path("highestLevel").asText("?"),
+      nodes.row(node.path("id").asText(), node.path("version").asText("no response"), node.path("highestLevel").asText("?"),
           node.path("folderLevel").asText("?"));
     }
     String next = olderAnsweringNode(status).or(() -> Optional.ofNullable(status.path("next").textValue()))

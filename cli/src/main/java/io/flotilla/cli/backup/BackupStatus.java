@@ -13,7 +13,7 @@ public final class BackupStatus {
   /** {@code state} is the answer of {@code GET /v1/backup/state}. */
   public static String describe(JsonNode state) {
     if (state.path("closed").asBoolean()) {
-      return "The cluster is closed until a restore ends.";
+      return "The cluster is closed until a restore completes.";
     }
     Optional<Instant> complete = timeIn(state.path("lastBackup"));
     JsonNode partial = state.path("partialBackup");

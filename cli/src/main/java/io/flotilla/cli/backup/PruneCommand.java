@@ -64,7 +64,7 @@ final class PruneCommand implements Callable<Integer> {
     IntSummaryStatistics counts = IntStream.of(last, days, weeks, months).summaryStatistics();
     if (counts.getMin() < 0 || counts.getMax() == 0) {
       throw new ParameterException(spec.commandLine(),
-          "Name what stays, such as --keep-daily 7. No number may be negative.");
+          "Specify what to keep, such as --keep-daily 7. No number may be negative.");
     }
     try (Repository repository = places.existingAt(place)) {
       Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), TerminalContext.of(spec));

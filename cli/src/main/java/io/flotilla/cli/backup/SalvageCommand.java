@@ -86,8 +86,8 @@ final class SalvageCommand implements Callable<Integer> {
       }
       if (rescue.hasLoss() && !acceptsLoss) {
         rescue.describeLoss().forEach(err::println);
-        throw new CommandFailedException("No backup was written. Name more folders, or an earlier backup with --base. "
-            + "To go on without these keys, add --accept-loss.");
+        throw new CommandFailedException("No backup was written. Specify more folders, or an earlier backup with --base. "
+            + "To continue without these keys, add --accept-loss.");
       }
       try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.KEYS, rescue.collect())) {
         rescue.write(file.out(), Instant.now(), BuildInfo.version(), () -> progress.advance(1));

@@ -263,11 +263,11 @@ public final class Endpoints {
       try {
         connection.connect();
       } catch (SSLException e) {
-        refused = new IOException("%s: no secure connection (%s); use --cacert to name the certificates to trust".formatted(node,
+        refused = new IOException("%s: no secure connection (%s); use --cacert to specify the CA certificates to trust".formatted(node,
             e.getMessage()), e);
         continue;
       } catch (IOException e) {
-        refused = new IOException("%s does not answer".formatted(node), e);
+        refused = new IOException("%s does not respond".formatted(node), e);
         continue;
       }
       try {
@@ -316,7 +316,7 @@ public final class Endpoints {
       }
       first = (first + 1) % nodes.size();
     }
-    throw new CommandFailedException("the nodes that answer run an older version; restart one after another with this version");
+    throw new CommandFailedException("the reachable nodes run an older version; restart one after another with this version");
   }
 
   private boolean mayAskAgain(int attempt, long deadline) {

@@ -49,7 +49,7 @@ public record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
 
   /** The failure of a node that ended before it was ready. The message contains the last lines of its output. */
   public static CommandFailedException endedWhileStarting(Path folder, String id) {
-    return new CommandFailedException("%s ended while starting. Its last output:%n  %s%nIts log is %s".formatted(id,
+    return new CommandFailedException("%s exited while starting. Its last output:%n  %s%nIts log is %s".formatted(id,
         String.join(System.lineSeparator() + "  ", lastOutput(folder, id)), logFile(folder, id)));
   }
 

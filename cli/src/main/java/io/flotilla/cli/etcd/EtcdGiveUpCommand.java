@@ -26,7 +26,7 @@ final class EtcdGiveUpCommand implements Callable<Integer> {
     RemoteEtcd store = new RemoteEtcd(endpoints, spec.commandLine().getErr());
     EtcdCalls.ImportState state = store.state("");
     if (state.isLoading() && !store.giveUp(state.attempt())) {
-      throw new CommandFailedException("another import has just begun; repeat this command to end it");
+      throw new CommandFailedException("another import has just begun; rerun this command to abort it");
     }
     spec.commandLine().getOut().println(state.isLoading()
         ? "Dropped %s. The store is open, and empty.".formatted(Quantities.count(state.keys(), "key"))

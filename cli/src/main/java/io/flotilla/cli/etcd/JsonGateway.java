@@ -61,9 +61,9 @@ final class JsonGateway implements AutoCloseable {
     HttpResponse<InputStream> response = send(post.build());
     if (response.statusCode() != HttpURLConnection.HTTP_OK) {
       try (InputStream body = response.body()) {
-        throw failure("it answers %d, %s".formatted(response.statusCode(), reasonIn(body.readNBytes(MAX_ERROR_BYTES))));
+        throw failure("it returns %d, %s".formatted(response.statusCode(), reasonIn(body.readNBytes(MAX_ERROR_BYTES))));
       } catch (IOException _) { // The errors of etcd 3.4 have trailers, which the JDK's client cannot read.
-        throw failure("it answers %d; its log has the reason. With authentication, check --etcd-user and its password"
+        throw failure("it returns %d; its log has the reason. With authentication, check --etcd-user and its password"
             .formatted(response.statusCode()));
       }
     }
@@ -74,11 +74,11 @@ final class JsonGateway implements AutoCloseable {
     try {
       JsonNode response = responses.readValueAsTree();
       if (response == null || !(response.has("header") || response.has("result"))) {
-        throw failure("its answer is not that of etcd's JSON gateway");
+        throw failure("its response is not that of etcd's JSON gateway");
       }
       return response;
     } catch (JsonProcessingException _) {
-      throw failure("its answer is cut off, or is not JSON");
+      throw failure("its response is truncated, or is not JSON");
     }
   }
 

@@ -112,7 +112,7 @@ final class RunningEtcd implements Upload.Source<Saved> {
           seen = event.path("kv").path("mod_revision").asLong();
         }
         if (!isUnchanged) {
-          throw etcd.failure("its keys have changed during the import; stop its clients, and repeat the command");
+          throw etcd.failure("its keys have changed during the import; stop its clients, and rerun the command");
         }
       }
     }

@@ -71,7 +71,7 @@ record CheckResult(boolean ok, List<String> checkedNodes, List<String> silentNod
     lines.add("Checked %s: %s %s, and rewrote %s from good copies.".formatted(Quantities.count(checkedNodes.size(), "node"),
         damagedBlocks > 0 && pendingCopies == 0 ? "repaired" : "found", Quantities.count(damagedBlocks, "damaged block"),
         Quantities.bytes(copiedBytes)));
-    silentNodes.forEach(id -> lines.add(id + " did not answer, so its copies are not checked."));
+    silentNodes.forEach(id -> lines.add(id + " did not respond, so its copies are not checked."));
     restartedNodes.forEach(id -> lines.add(id + " has restarted during the check. Run the check again."));
     if (pendingCopies > 0 || shortChains > 0) {
       lines.add("%s and %s remain. See 'flotilla files status'.".formatted(
@@ -84,11 +84,11 @@ record CheckResult(boolean ok, List<String> checkedNodes, List<String> silentNod
   private List<String> losses() {
     List<String> lines = new ArrayList<>();
     if (!damagedObjects.isEmpty()) {
-      lines.add("These objects have lost bytes: no node that answers has a good copy.");
+      lines.add("These objects have lost data: no reachable node has a good copy.");
       damagedObjects.forEach(name ->
           lines.add(Printable.line("  s3://%s/%s".formatted(name.path("bucket").asText(), name.path("key").asText()))));
     } else if (unreadablePieces > 0) {
-      lines.add("Bytes of unfinished uploads or of recently deleted objects have no good copy.");
+      lines.add("Data of unfinished uploads or of recently deleted objects has no good copy.");
     }
     if (moreDamagedObjects) {
       lines.add("More objects may have lost bytes.");

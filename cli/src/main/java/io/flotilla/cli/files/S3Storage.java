@@ -62,7 +62,7 @@ public final class S3Storage implements BucketStorage {
       throw new CommandFailedException(invalid.getMessage(), invalid);
     }
     if (endpoints.isEmpty() && Stream.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").allMatch(name -> environment.getOrDefault(name, "").isBlank())) {
-      throw new CommandFailedException(root + ": name its store with --s3-endpoint or AWS_ENDPOINT_URL");
+      throw new CommandFailedException(root + ": specify its endpoint with --s3-endpoint or AWS_ENDPOINT_URL");
     }
     S3Target target = new S3Target.Search(endpoints, Path.of("/dev/null"), false, environment).find();
     return new S3Storage(new S3Transport(target, trusted, MAX_SILENCE, Retries.USUAL_LIMIT, err), root, err);

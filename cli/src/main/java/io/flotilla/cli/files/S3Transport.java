@@ -160,9 +160,9 @@ final class S3Transport implements AutoCloseable {
         problem = response.problem();
         mayBeApplied |= !response.code().equals("SlowDown");
       } catch (ConnectException | HttpConnectTimeoutException _) {
-        problem = node + " does not answer";
+        problem = node + " does not respond";
       } catch (SSLHandshakeException e) {
-        problem = "%s: no secure connection (%s); --cacert names the certificates to trust".formatted(node, e.getMessage());
+        problem = "%s: no secure connection (%s); --cacert specifies the CA certificates to trust".formatted(node, e.getMessage());
       } catch (IOException e) {
         if (e instanceof HttpTimeoutException) {
           replaceConnections(used);

@@ -25,7 +25,7 @@ final class StatusCommand implements Callable<Integer> {
     JsonNode status = Endpoints.ok(cluster.sendToNewer(Request.get("/v1/files")));
     List<String> lines = new ArrayList<>(List.of(namesOf(status), chunksOf(status), "", nodesOf(status).text()));
     if (CheckResult.sum(status, "unreadablePieces") > 0) {
-      lines.addAll(List.of("", "Some bytes have no good copy on any node that answers. 'flotilla files check' names their objects."));
+      lines.addAll(List.of("", "Some file data has no good copy on any reachable node. 'flotilla files check' lists the affected objects."));
     }
     cluster.print(status, String.join(System.lineSeparator(), lines));
     return 0;
@@ -48,7 +48,7 @@ final class StatusCommand implements Callable<Integer> {
     for (JsonNode node : status.path("nodes")) {
       JsonNode report = node.path("report");
       String state = node.path("state").asText() + (node.path("full").asBoolean() ? ", full" : "");
-      table.row(node.path("id").asText(), report.isObject() ? state : state + ", no answer", node.path("chunks"),
+      table.row(node.path("id").asText(), report.isObject() ? state : state + ", no response", node.path("chunks"),
           Tables.size(node.path("liveBytes")), Tables.size(report.path("storedBytes")), Tables.size(report.path("freeBytes")),
           report.path("pendingCopies").asText("?"), report.path("damagedBlocks").asText("?"),
           report.isObject() ? scrubbingOf(report) : "?");

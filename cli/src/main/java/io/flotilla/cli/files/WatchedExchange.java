@@ -56,7 +56,7 @@ final class WatchedExchange {
   private static void requireRange(ByteRange wanted, StoreResponse response) throws IOException {
     Optional<String> sent = response.headers().firstValue(CONTENT_RANGE);
     if (sent.isPresent() && !wanted.isAnsweredBy(sent.get(), response.body().length)) {
-      throw new IOException("the server answered a request for %s with %s bytes and the range '%s'"
+      throw new IOException("the server responded to a request for %s with %s bytes and the range '%s'"
           .formatted(wanted, response.body().length, Printable.line(sent.get())));
     }
   }

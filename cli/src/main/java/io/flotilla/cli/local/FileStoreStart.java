@@ -123,7 +123,7 @@ final class FileStoreStart {
   private ClientKey createKey() throws IOException {
     String path = AdminRequests.path("access", NAME);
     if (ask(serving, Request.get(AdminRequests.path("access"))).findValuesAsText("name").contains(NAME)) {
-      tell.accept("The name %s gets a new key. It keeps its permissions and its other keys; 'access list' shows them.".formatted(NAME));
+      tell.accept("The user %s gets a new key. It keeps its permissions and its other keys; 'access list' shows them.".formatted(NAME));
     } else {
       ask(serving, Request.json("PUT", path, Map.of("write", List.of("s3://"))));
     }
@@ -157,10 +157,10 @@ final class FileStoreStart {
     try {
       status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     } catch (IOException silence) {
-      throw new IOException(endpoint + " does not answer", silence);
+      throw new IOException(endpoint + " does not respond", silence);
     }
     if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_FORBIDDEN) {
-      throw new IOException("%s answers with status %d".formatted(endpoint, status));
+      throw new IOException("%s returns status %d".formatted(endpoint, status));
     }
     return status == HttpURLConnection.HTTP_OK;
   }

@@ -73,7 +73,7 @@ public final class FolderConversion {
     } catch (IOException | OutOfMemoryError failure) {
       commandLine.getErr().println(reasonOf(failure));
       throw new CommandFailedException(
-          "The conversion is not done. The old data is unchanged, and you can repeat the command.", failure);
+          "The conversion is not done. The old data is unchanged, and you can rerun the command.", failure);
     }
   }
 

@@ -23,7 +23,7 @@ record KeyFile(Path path) {
     try {
       return Files.exists(path) ? Optional.of(CredentialsFile.read(path, "default")) : Optional.empty();
     } catch (IOException unreadable) {
-      throw new IOException(unreadable.getMessage() + ". The nodes are running. For a new key, move the file away and repeat 'up'", unreadable);
+      throw new IOException(unreadable.getMessage() + ". The nodes are running. For a new key, move the file away and rerun 'up'", unreadable);
     }
   }
 

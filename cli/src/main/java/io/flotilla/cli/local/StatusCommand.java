@@ -144,7 +144,7 @@ public final class StatusCommand implements Callable<Integer> {
   private void printGroups(Optional<JsonNode> groups) {
     PrintWriter out = spec.commandLine().getOut();
     out.println();
-    groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
+    groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node responds, so the groups are unknown."));
     groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
     groups.map(found -> found.get("links")).flatMap(LinkStatus::describe).ifPresent(out::println);
     groups.map(found -> found.get("backup")).map(BackupStatus::describe).ifPresent(out::println);

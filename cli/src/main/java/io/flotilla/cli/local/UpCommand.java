@@ -258,7 +258,7 @@ public final class UpCommand implements Callable<Integer> {
     plan.whenFormed().write(cluster.folder());
     requireAccessControl(cluster.folder(), plan, all);
     if (ClosedStart.isSet(plan) && !open(cluster.folder(), plan.whenFormed(), all)) {
-      say("The cluster is closed until a restore ends: run 'up --restore' or 'backup restore'.");
+      say("The cluster is closed until a restore completes: run 'up --restore' or 'backup restore'.");
       return new Ready(all, List.of());
     }
     return new Ready(all, hasFiles ? new FileStoreStart(cluster.folder(), all, this::say).finish(files.areAskedFor(settings)) : List.of());
@@ -271,8 +271,8 @@ public final class UpCommand implements Callable<Integer> {
 
   private void closeForRestore(Path folder, Optional<ClusterPlan> before) {
     if (before.isPresent() && !ClosedStart.isSet(before.get())) {
-      throw new CommandFailedException(("%s already has a cluster, and --restore founds a new one. Name another folder with --data, "
-          + "or bring back a part with 'backup restore'.").formatted(folder));
+      throw new CommandFailedException(("%s already has a cluster, and --restore bootstraps a new one. Specify another folder with --data, "
+          + "or restore a part with 'backup restore'.").formatted(folder));
     }
     if (before.isEmpty()) {
       settings.put(NodeSettings.AWAIT_RESTORE, "on");
@@ -315,7 +315,7 @@ public final class UpCommand implements Callable<Integer> {
 
   private static void refuseTlsForSome(Optional<ClusterPlan> before, ClusterPlan plan, List<LocalNode> running) {
     if (!running.isEmpty() && NodeConfig.hasTls(plan) && before.filter(NodeConfig::hasTls).isEmpty()) {
-      throw new CommandFailedException("TLS between the nodes is still off, and cannot be turned on while they run. Run 'down' first.");
+      throw new CommandFailedException("TLS between the nodes is still disabled, and cannot be enabled while they run. Run 'down' first.");
     }
   }
 
@@ -374,7 +374,7 @@ public final class UpCommand implements Callable<Integer> {
       alive.removeIf(node -> {
         boolean ended = !node.isAlive();
         if (ended) {
-          say("%s ended; its log is %s".formatted(node.id(), LocalNode.logFile(cluster.folder(), node.id())));
+          say("%s exited; its log is %s".formatted(node.id(), LocalNode.logFile(cluster.folder(), node.id())));
         }
         return ended;
       });

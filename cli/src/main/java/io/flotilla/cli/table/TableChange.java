@@ -32,7 +32,7 @@ record TableChange(String table, List<FamilyOption> named) {
         return isNew ? List.of("created " + table) : report(before.path("families"), after.path("families"));
       }
     }
-    throw new CommandFailedException("another client keeps changing the table; repeat the command");
+    throw new CommandFailedException("another client keeps changing the table; rerun the command");
   }
 
   /** Names all families with all rules, because older nodes reset the rules that a request leaves out. */

@@ -92,7 +92,7 @@ final class Formats {
   }
 
   private static String cutOff(boolean lacksEnd) {
-    return "the export is cut off: it has a line with \"%s\":true, but none with \"%s\":true; to import a part, remove the field"
+    return "the export is truncated: it has a line with \"%s\":true, but none with \"%s\":true; to import a part, remove the field"
         .formatted(lacksEnd ? "first" : "last", lacksEnd ? "last" : "first");
   }
 

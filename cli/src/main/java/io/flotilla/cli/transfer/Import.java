@@ -181,7 +181,7 @@ final class Import {
 
   private static void checkPermission(Entry entry, List<String> writable) throws BadFileException {
     if (writable.stream().noneMatch(entry.key().toString()::startsWith)) {
-      throw entry.refused("your name has no permission to write " + entry.describe());
+      throw entry.refused("your user has no permission to write " + entry.describe());
     }
   }
 }

@@ -206,7 +206,7 @@ public final class TableImport {
           ? "Interrupted."
           : InputFile.nameOf(file) + ": " + failure.getMessage());
       err().println(String.format(Locale.ROOT,
-          "The import has stopped after at least %,d of %s. A repetition writes all of them again.",
+          "The import has stopped after at least %,d of %s. A rerun writes all of them again.",
           writer.rows(), Quantities.count(spool.count(), "row")));
       return 1;
     }

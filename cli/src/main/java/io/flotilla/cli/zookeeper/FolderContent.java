@@ -83,7 +83,7 @@ final class FolderContent {
       long bytes = AROUND_NAMES_BYTES + source.tree().getNode(znode.path()).getChildren().stream().mapToLong(Jute::sizeOf).sum();
       if (bytes > maxAnswerBytes) {
         warnings.add("Clients cannot list the children of " + znode.describe(
-            "their names take %s bytes, and an answer has at most %s. Give the nodes a heap of 64 times the names' size."
+            "their names take %s bytes, and a response has at most %s. Give the nodes a heap of 64 times the names' size."
                 .formatted(bytes, maxAnswerBytes)));
       }
     }

@@ -111,7 +111,7 @@ final class Replay implements Closeable {
 
   private String reasonOf(Throwable cause) {
     if (cause instanceof EOFException) {
-      return "it is cut off";
+      return "it is truncated";
     }
     String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     return message.startsWith("Not able to find valid snapshots") ? "its content or its checksum is wrong"

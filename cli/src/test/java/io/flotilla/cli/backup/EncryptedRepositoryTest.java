@@ -92,7 +92,7 @@ class EncryptedRepositoryTest {
   void aWrongOrMissingKeyIsRefused(String command) throws IOException {
     Path other = Files.writeString(home.resolve("other.key"), AgeKey.newKeyFile());
     assertRefused(command, "another key", "--key-file=" + other);
-    assertRefused(command, "is encrypted: name its key", "--json");
+    assertRefused(command, "is encrypted: specify its key", "--json");
     assertRefused(command, "--key-file is empty", "--key-file=");
     assertRefused(command, "does not exist", "--key-file=" + home.resolve("none"));
     assertRefused(command, "not the key itself", "--key-file=" + Files.readString(key).repeat(2));

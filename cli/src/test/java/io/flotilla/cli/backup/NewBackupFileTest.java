@@ -40,7 +40,7 @@ class NewBackupFileTest {
       assertThat(target).doesNotExist();
       assertThat(Files.getPosixFilePermissions(files().getFirst())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
-      assertThat(Summaries.describe(file.commit(_ -> { }))).isEqualTo("1 key (3 B) and 0 names, from 1970-01-01T00:00:00Z");
+      assertThat(Summaries.describe(file.commit(_ -> { }))).isEqualTo("1 key (3 B) and 0 users, from 1970-01-01T00:00:00Z");
     }
 
     assertThat(files()).containsExactly(target);
@@ -52,7 +52,7 @@ class NewBackupFileTest {
     try (NewBackupFile file = create(folder.resolve("shop.gz"))) {
       writeBackup(file, false);
 
-      assertThatThrownBy(() -> file.commit(_ -> { })).isInstanceOf(BadFileException.class).hasMessageContaining("cut off");
+      assertThatThrownBy(() -> file.commit(_ -> { })).isInstanceOf(BadFileException.class).hasMessageContaining("truncated");
     }
     assertThat(folder).isEmptyDirectory();
   }

@@ -142,7 +142,7 @@ class RepositoryTest {
       }
     });
 
-    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("taken it for dead");
+    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("assumed that it had died");
     assertThat(new Repository(storage).ids()).hasSize(1);
     assertIntact();
   }
@@ -158,7 +158,7 @@ class RepositoryTest {
       }
     });
 
-    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("taken it for dead");
+    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("assumed that it had died");
     assertIntact();
   }
 
@@ -191,7 +191,7 @@ class RepositoryTest {
       }
     });
 
-    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("taken it for dead");
+    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("assumed that it had died");
     assertThat(new Repository(storage).ids()).containsExactly(first);
     assertIntact();
   }

@@ -16,12 +16,12 @@ class CheckResultTest {
   @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
       {'damagedBlocks':5} | 'report':{'damagedBlocks':7,'copiedBytes':2048} | true  | repaired 2 damaged blocks, and rewrote 2.0 KiB
       {}                  | 'report':{'damagedBlocks':1,'pendingCopies':1}  | true  | found 1 damaged block
-      {}                  | 'report':{'unreadablePieces':1}                 | false | Bytes of unfinished uploads
-      null                | 'report':{}                                     | false | n1 did not answer
-      {}                  | 'report':null                                   | false | n1 did not answer
+      {}                  | 'report':{'unreadablePieces':1}                 | false | Data of unfinished uploads
+      null                | 'report':{}                                     | false | n1 did not respond
+      {}                  | 'report':null                                   | false | n1 did not respond
       {}                  | 'report':{},'incarnation':'new'                 | false | n1 has restarted
       {'damagedBlocks':5} | 'report':{},'incarnation':'new'                 | false | found 0 damaged blocks
-      null                | 'report':null,'state':'lost','chunks':1         | false | n1 did not answer
+      null                | 'report':null,'state':'lost','chunks':1         | false | n1 did not respond
       null                | 'report':null,'state':'lost','chunks':0         | true  | No bytes are lost
       """)
   void onlyAWholeCheckWithoutLossSucceeds(String firstReport, String last, boolean isOk, String text) throws IOException {

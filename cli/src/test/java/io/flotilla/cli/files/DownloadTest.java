@@ -63,7 +63,7 @@ class DownloadTest {
   @Test
   void aStoreThatIsGoneEndsTheBatch() {
     server.stop(0);
-    assertThatThrownBy(() -> copy("one", "two")).hasMessageContaining("does not answer");
+    assertThatThrownBy(() -> copy("one", "two")).hasMessageContaining("does not respond");
   }
 
   @Test

@@ -103,7 +103,7 @@ class FormatsTest {
 
     assertThat(keysOf(file.toByteArray(), Origin.FLOTILLA)).containsExactly("a=1");
     assertThatThrownBy(() -> keysOf(Arrays.copyOf(file.toByteArray(), file.size() - 1), Origin.FLOTILLA))
-        .hasMessageContaining("cut off");
+        .hasMessageContaining("truncated");
   }
 
   @ParameterizedTest
@@ -115,7 +115,7 @@ class FormatsTest {
       FLOTILLA | {"key":"","value":""}                       | line 1: key has 0 bytes
       FLOTILLA | {"key":"a","value":"","ttl":"1h"}           | line 1: unknown field 'ttl'
       FLOTILLA | {"key":"a","value":""}{"key":"b"}           | line 1: must have only one JSON object
-      FLOTILLA | {~"key":"a",~"value":""}                    | line 1: the JSON is cut off, or does not end on this line
+      FLOTILLA | {~"key":"a",~"value":""}                    | line 1: the JSON is truncated, or does not end on this line
       FLOTILLA | null                                        | line 1: must be a JSON object, not null
       FLOTILLA | {"header":{}}                               | line 1: the input is the JSON of etcdctl; use --from etcd
       FLOTILLA | [{"key":"a"}]                               | line 1: the input is a JSON array; for Consul's export, use --from consul
@@ -131,7 +131,7 @@ class FormatsTest {
       ETCD     | {"header":{}}~{"header":{}}                 | line 2: the input must have only one JSON document
       CONSUL   | [{"key":"a","value":""},~{"key":"b"}]       | line 2, entry 2: value is missing
       CONSUL   | [{"key":"a","value":""},null]               | line 1, entry 2: must be a JSON object
-      CONSUL   | [{"key":"a","value":""},~                   | line 2, entry 2: the JSON is cut off
+      CONSUL   | [{"key":"a","value":""},~                   | line 2, entry 2: the JSON is truncated
       """)
   void badInputIsRefusedWithItsPlace(Origin origin, String input, String message) {
     assertThatThrownBy(() -> keysOf(input.replace('~', '\n').getBytes(UTF_8), origin))
@@ -167,7 +167,7 @@ class FormatsTest {
     assertThat(keysOf((whole + whole).getBytes(UTF_8), Origin.FLOTILLA)).hasSize(6);
     assertThat(keysOf(whole.replaceAll(",.(first|last).:true", "").getBytes(UTF_8), Origin.FLOTILLA)).isEqualTo(KEYS);
     for (String cut : List.of(start, start + whole, whole + start, whole.substring(start.length()))) {
-      assertThatThrownBy(() -> keysOf(gzipped(cut.getBytes(UTF_8)), Origin.FLOTILLA)).hasMessageContaining("is cut off");
+      assertThatThrownBy(() -> keysOf(gzipped(cut.getBytes(UTF_8)), Origin.FLOTILLA)).hasMessageContaining("is truncated");
     }
   }
 

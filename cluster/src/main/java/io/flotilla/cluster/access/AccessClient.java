@@ -71,7 +71,7 @@ public final class AccessClient {
    */
   public CompletionStage<AdminReply> changeAsOf(long asOf, AccessList read, UnaryOperator<AccessList> change) {
     if (asOf > read.number()) {
-      return new AdminReply.Invalid("the request is as of number %d, but the names have only reached %d".formatted(asOf, read.number())).now();
+      return new AdminReply.Invalid("the request is as of number %d, but the user list has only reached %d".formatted(asOf, read.number())).now();
     }
     AccessList next = change.apply(read);
     if (read.number() == asOf) {
@@ -79,14 +79,14 @@ public final class AccessClient {
     }
     boolean hasChange = next.names().equals(read.names()) && next.tokens().equals(read.tokens());
     return hasChange ? new AdminReply.Done().now()
-        : new AdminReply.Conflict("the names have %s; check them before you try again".formatted(RegistryCommand.AsOf.OUTDATED)).now();
+        : new AdminReply.Conflict("the users have %s; check them before you try again".formatted(RegistryCommand.AsOf.OUTDATED)).now();
   }
 
   /** Stores the successor of a list. If another list is in force afterwards, continues with that one. */
   CompletionStage<AdminReply> propose(AccessList next, Function<AccessList, CompletionStage<AdminReply>> otherwise) {
     byte[] command = AccessList.CODEC.encode(next);
     if (command.length > MAX_BYTES) {
-      return new AdminReply.Conflict("names and tokens must fit into %d bytes; remove unused ones first".formatted(MAX_BYTES)).now();
+      return new AdminReply.Conflict("users and tokens must fit into %d bytes; remove unused ones first".formatted(MAX_BYTES)).now();
     }
     // A full group must accept revocations.
     return send(GroupRequest.Kind.RECLAIMING_COMMAND, command).thenCompose(stored -> stored.isEmpty() ? AdminReply.of(Optional.empty()).now()

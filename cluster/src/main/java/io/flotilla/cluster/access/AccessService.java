@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Access control on a node: the section of {@code meta} with the names and tokens, and the node's copy of it. */
 public final class AccessService implements Service {
-  public static final String NO_NAMES = "this node has not received the names from the group meta yet";
+  public static final String NO_NAMES = "this node has not received the users from the group meta yet";
 
   private final AccessClient client;
   private final boolean isOn;

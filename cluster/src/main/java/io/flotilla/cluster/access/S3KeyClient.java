@@ -70,7 +70,7 @@ public final class S3KeyClient {
       return new AdminReply.Done().now();
     }
     if (!list.names().containsKey(key.name())) {
-      return new AdminReply.NotFound("the name %s does not exist".formatted(key.name())).now();
+      return new AdminReply.NotFound("the user %s does not exist".formatted(key.name())).now();
     }
     if (list.s3KeyIds().size() >= MAX_KEYS) {
       return new AdminReply.Conflict("a cluster has at most %d S3 keys; revoke unused ones first".formatted(MAX_KEYS)).now();

@@ -83,7 +83,7 @@ public final class GroupDeletion {
   }
 
   private CompletionStage<Optional<String>> obstacleOn(String node, GroupEntry group) {
-    Prepared silent = new Prepared(Optional.of("does not answer, and may still use the group (start it, or drain and remove it)"));
+    Prepared silent = new Prepared(Optional.of("does not respond, and may still use the group (start it, or drain and remove it)"));
     return directory.latest().addressOf(node)
         .map(address -> Asks.<Prepare, Prepared>maybeAsk(system, actors.service(address, NAME),
             replyTo -> new Prepare(group.id(), group.generation(), replyTo), ANSWER_LIMIT))

@@ -29,7 +29,7 @@ public final class BackupService implements Service {
     this.node = node;
     this.notes = new BackupNotesClient(node.groups());
     if (awaitsRestore) {
-      LOG.info("This node serves no clients until it has learnt that a restore has ended");
+      LOG.info("This node serves no clients until it has learnt that a restore has completed");
       node.admission().close();
       awaitRestore();
     }
@@ -38,7 +38,7 @@ public final class BackupService implements Service {
   private void awaitRestore() {
     Background.watch("The wait for a restore", notes.read().exceptionally(_ -> BackupNotes.NONE).thenAccept(known -> {
       if (known.isRestored()) {
-        LOG.info("The restore has ended, so this node serves clients");
+        LOG.info("The restore has completed, so this node serves clients");
         node.admission().open();
       } else {
         var _ = node.time().after(ASK_AGAIN).thenRun(this::awaitRestore);

@@ -99,7 +99,7 @@ public final class ViewFollower {
           contacts.allAliases().forEach(this::ask);
         }
         if (rounds == ROUNDS_BEFORE_WARNING) {
-          LOG.warn("No node answers at {}. A contact must have the node's flotilla.remoting.host, spelled in the same way, and its "
+          LOG.warn("No node responds at {}. A contact must have the node's flotilla.remoting.host, spelled in the same way, and its "
               + "flotilla.remoting.port. The node must be able to connect back, and both must use TLS or neither", contacts.given());
         }
         yield searching(rounds + 1);

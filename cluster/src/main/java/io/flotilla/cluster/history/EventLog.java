@@ -55,7 +55,7 @@ final class EventLog {
   private void onNode(String node, boolean isReachable) {
     if (answers.getOrDefault(node, isReachable) != isReachable) {
       add(isReachable ? Event.Kind.RETURN : Event.Kind.FAILURE,
-          node + (isReachable ? " answers again" : " does not answer"));
+          node + (isReachable ? " responds again" : " does not respond"));
     }
     if (isReachable || answers.containsKey(node)) {
       answers.put(node, isReachable);

@@ -178,7 +178,7 @@ public final class MachineClient {
       case OVERLOADED -> groupId + " is overloaded: too many requests in progress";
       case STATE_FULL -> groupId + " is full: its leader has reached flotilla.raft.max-state-size";
       case DISKS_FULL -> "the disks of %s are full".formatted(groupId);
-      case TIMED_OUT -> "%s had no answer within %d ms".formatted(name, limit.toMillis());
+      case TIMED_OUT -> "%s had no response within %d ms".formatted(name, limit.toMillis());
     };
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * writes would make the restore refuse. Each way in for clients asks here. Thread-safe.
  */
 public final class ClientAdmission {
-  public static final String CLOSED = "the cluster is closed until a restore ends";
+  public static final String CLOSED = "the cluster is closed until a restore completes";
 
   /** A refusal takes this long at most. Otherwise a client could repeat its request without a pause. */
   private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);

@@ -79,7 +79,7 @@ final class WantedGroups implements Service {
   private CompletionStage<AdminReply> create(String groupId) {
     return RegistryChanges.with(levels.read(Registry.META), level -> {
       if (level < services.levelOf(groupId)) {
-        return new AdminReply.Conflict("the cluster is at level %d; unless it is just being founded, run: flotilla upgrade finish"
+        return new AdminReply.Conflict("the cluster is at level %d; unless it is just being bootstrapped, run: flotilla upgrade finish"
             .formatted(level)).now();
       }
       if (node.clusterId().isEmpty()) { // The planner's node would refuse the question, and log that.

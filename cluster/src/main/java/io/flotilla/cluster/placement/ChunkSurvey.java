@@ -43,7 +43,7 @@ public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes,
   /** Why the node does not count as drained, apart from its replicas. Empty if it does. */
   public Optional<String> remainderOn(String node) {
     if (!isKnown) {
-      return Optional.of("the file store does not answer, so %s may still have chunks".formatted(node));
+      return Optional.of("the file store does not respond, so %s may still have chunks".formatted(node));
     }
     return chunksOn(node).filter(chunks -> chunks > 0).map(chunks -> "%s has %s of files left".formatted(node, count(chunks, "chunk")))
         .or(() -> Optional.ofNullable(otherRemainders.get(node)));

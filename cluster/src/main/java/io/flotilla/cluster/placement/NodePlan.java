@@ -28,7 +28,7 @@ final class NodePlan {
     return switch (node.state()) {
       case ACTIVE -> survey.answers(id) ? Optional.empty()
           : step(id, "replace its replicas", "silent for " + Times.of(survey.silenceOf(id)), repair(survey, id));
-      case LOST -> survey.answers(id) ? step(id, "use it again", "it answers again", activate) : Optional.empty();
+      case LOST -> survey.answers(id) ? step(id, "use it again", "it responds again", activate) : Optional.empty();
       case PAUSED -> step(id, "use it again", "its pause ends", survey.endedPauses().contains(id) ? activate
           : new Action.Waiting("its pause of %s has not ended".formatted(Times.of(node.pause()))));
       case DRAINING, REMOVED -> Optional.empty();

@@ -151,7 +151,7 @@ final class ReplicaPlan {
       return Optional.of(group.id() + " has lost its majority");
     }
     if (wouldDependOnWitness(group, now, next)) {
-      return Optional.of("too few of the remaining %s have the data and answer".formatted(next));
+      return Optional.of("too few of the remaining %s have the data and are reachable".formatted(next));
     }
     // The joint membership could never be committed, so the change would stop a group that still works.
     return survey.hasMajority(group, next) ? Optional.empty() : Optional.of("most of the remaining %s have failed".formatted(next));

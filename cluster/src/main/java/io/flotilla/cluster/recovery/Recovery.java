@@ -90,7 +90,7 @@ final class Recovery {
 
   private CompletionStage<RecoveryReply> examineGroups() {
     return meta.read(REGISTRY_LIMIT).thenCompose(read ->
-        read.map(this::examineGroups).orElseGet(() -> waitFor("meta does not answer", this::start)));
+        read.map(this::examineGroups).orElseGet(() -> waitFor("meta does not respond", this::start)));
   }
 
   private CompletionStage<RecoveryReply> examineGroups(Registry registry) {

@@ -96,7 +96,7 @@ public final class RecoveryAdmin {
     List<String> answering = answers.stream().map(NodeVersion::node).toList();
     List<String> alive = answering.stream().filter(lost::contains).toList();
     if (!alive.isEmpty()) {
-      return conflict("named as lost, but answering: %s; name only the nodes that are gone", alive);
+      return conflict("named as lost, but reachable: %s; name only the nodes that are gone", alive);
     }
     List<String> silent = nodes.stream().filter(node -> !lost.contains(node) && !answering.contains(node)).toList();
     if (!silent.isEmpty()) {

@@ -40,12 +40,12 @@ public sealed interface RegisterReply {
   /** Why a request was not applied. */
   enum Reason {
     LEVEL_TOO_LOW("registers need level 2, but the cluster is at level 1; run: flotilla upgrade finish"),
-    NO_QUORUM("too few of the nodes that store the registers answered in time"),
+    NO_QUORUM("too few of the nodes that store the registers responded in time"),
     CONTENDED("other requests for this register came first until the time was up"),
     OVERLOADED("overloaded: too many requests for registers in progress"),
     TOO_MANY_NAMES("a cluster has at most 10,000 registers; delete unused ones first"),
     DISKS_FULL("the disks of too many nodes that store the registers are full"),
-    TOO_MANY_TOMBSTONES("too many deleted registers are still stored; they are removed once all their nodes answer");
+    TOO_MANY_TOMBSTONES("too many deleted registers are still stored; they are removed once all their nodes respond");
 
     private final String message;
 

@@ -61,6 +61,6 @@ public final class RegisterService implements Service {
     return acceptors.meta().read().thenApply(epoch -> nodes.stream()
         .filter(node -> epoch.isEmpty() || epoch.get().nodes().contains(node))
         .collect(Collectors.toMap(node -> node, node -> epoch.isPresent() ? node + " still stores registers"
-            : "the group meta does not answer, so %s may still store registers".formatted(node))));
+            : "the group meta does not respond, so %s may still store registers".formatted(node))));
   }
 }

@@ -90,7 +90,7 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
   private void onStuck(RegisterEpoch epoch) {
     if (epoch.number() > warnedEpoch) {
       warnedEpoch = epoch.number();
-      getContext().getLog().warn("{} cannot sweep the registers until more of {} answer, with the data folders that they had",
+      getContext().getLog().warn("{} cannot sweep the registers until more of {} respond, with the data folders that they had",
           node.self().id(), epoch.nodes());
     }
   }

@@ -42,7 +42,7 @@ public record UpgradeStatus(SortedMap<String, Optional<NodeVersion>> nodes, Sort
   }
 
   static String describeWaiting(List<String> groups) {
-    return "%s will be raised to level %d as soon as a leader answers".formatted(String.join(", ", groups), Level.HIGHEST);
+    return "%s will be raised to level %d as soon as a leader responds".formatted(String.join(", ", groups), Level.HIGHEST);
   }
 
   /** Why the level cannot be raised with these nodes. */
@@ -53,7 +53,7 @@ public record UpgradeStatus(SortedMap<String, Optional<NodeVersion>> nodes, Sort
 
   private static Optional<String> obstacle(String id, Optional<NodeVersion> node) {
     if (node.isEmpty()) {
-      return Optional.of(id + " does not answer; upgrade it, or drain and remove it");
+      return Optional.of(id + " does not respond; upgrade it, or drain and remove it");
     }
     if (node.get().highestLevel() < Level.HIGHEST) {
       return Optional.of(id + " runs an older version; upgrade it, or drain and remove it");

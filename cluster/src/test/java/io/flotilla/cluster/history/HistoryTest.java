@@ -28,7 +28,7 @@ class HistoryTest {
       log.onView(view(1, ShardMap.FIRST, "n1"), address -> answers || address.equals("a:1"));
     }
 
-    assertThat(log.events()).map(Event::text).containsExactly("n1 has started", "n2 does not answer", "n2 answers again");
+    assertThat(log.events()).map(Event::text).containsExactly("n1 has started", "n2 does not respond", "n2 responds again");
   }
 
   @Test
@@ -53,7 +53,7 @@ class HistoryTest {
 
   @Test
   void whatSeveralNodesHaveSeenIsOneEventUnlessItHappenedAgain() {
-    String failure = "n3 does not answer";
+    String failure = "n3 does not respond";
     String election = "n1 leads g1 in term 2";
 
     History history = History.of(List.of(

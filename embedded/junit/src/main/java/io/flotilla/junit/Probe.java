@@ -45,7 +45,7 @@ record Probe(int status, String body) {
         return found.get();
       }
       if (System.nanoTime() - startNanos > LIMIT.toNanos()) {
-        throw new IllegalStateException("waited %d s for %s; the last answer is: %s".formatted(LIMIT.toSeconds(), what, answer.body()));
+        throw new IllegalStateException("waited %d s for %s; the last response is: %s".formatted(LIMIT.toSeconds(), what, answer.body()));
       }
       pause();
     }

@@ -105,7 +105,7 @@ public final class FlotillaNode implements AutoCloseable {
 
   /** The reasons that {@code /readyz} would show. Empty if the node is ready. Blocks for a moment. */
   public List<String> whyNotReady() {
-    List<String> silent = List.of("this node does not answer");
+    List<String> silent = List.of("this node does not respond");
     return end.isDone() ? List.of("this node has stopped") : running.readiness().toCompletableFuture()
         .thenApply(ClusterAdmin.Readiness::reasons).orTimeout(READINESS_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> silent).join();
   }

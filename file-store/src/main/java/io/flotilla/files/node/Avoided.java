@@ -37,7 +37,7 @@ public final class Avoided {
 
   public synchronized void add(ChunkPort port, String reason) {
     if (!ports.contains(port)) {
-      LOG.warn("Chunks avoid {} until it answers again: {}", port.node(), reason);
+      LOG.warn("Chunks avoid {} until it responds again: {}", port.node(), reason);
       Duration penalty = latest.containsKey(port) ? latest.get(port).penalty.multipliedBy(2) : SHORTEST;
       latest.put(port, new Failure(port, threads.nanos(), Collections.min(List.of(penalty, LONGEST))));
     }

@@ -86,7 +86,7 @@ public record FileNode(FileSettings settings, Chains chains, NamespaceClient nam
     } catch (StoreException | ClosedByInterruptException passing) {
       LOG.debug("The file store's {} must wait: {}", name, passing.getMessage());
     } catch (IOException failure) {
-      LOG.warn("The file store's {} failed, and will be repeated: {}", name, failure.toString());
+      LOG.warn("The file store's {} failed, and will be retried: {}", name, failure.toString());
     } catch (RuntimeException bug) {
       threads().reportBug(name, bug);
     }

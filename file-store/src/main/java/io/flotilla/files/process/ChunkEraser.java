@@ -65,7 +65,7 @@ public final class ChunkEraser implements Service {
         return Optional.empty();
       }
       if (!(askNamespace() instanceof MachineClient.Result.Replied(var reply))) {
-        return Optional.of("cannot check its chunks, because the group does not answer (try again, or delete its folder files)");
+        return Optional.of("cannot check its chunks, because the group does not respond (try again, or delete its folder files)");
       }
       if (stored.equals(((NamespaceReply.Nodes) NamespaceReply.CODEC.decodeTrusted(reply)).tableId().map(UUID::toString))) {
         new DeletionNote(node.folderId().orElseThrow(), generation, stored.get()).writeTo(folder);

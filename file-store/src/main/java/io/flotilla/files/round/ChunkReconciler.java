@@ -138,7 +138,7 @@ public final class ChunkReconciler {
     }
     // If the chunk has changed, the pieces may have died or moved.
     if (!outcome.unreadable().isEmpty() && node.namespace().chunk(chunk.id()).equals(Optional.of(chunk))) {
-      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}",
+      LOG.error("No reachable node has a good copy of {} pieces of chunk {}; its members are {}",
           outcome.unreadable().size(), chunk.id(), chunk.chain());
       setbacks.put(chunk.id(), new Setback(node.threads().nanos(), outcome.unreadable(),
           outcome.isPublished() ? PAUSES_AFTER_LOSS : PAUSES_AFTER_SETBACK));

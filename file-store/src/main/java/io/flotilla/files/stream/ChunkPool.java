@@ -98,7 +98,7 @@ final class ChunkPool {
       NamespaceCommand open = new NamespaceCommand.Open(seed, members.stream().map(ChunkPort::node).toList());
       return node.namespace().execute(open, NamespaceReply.ChunkState.class).chunk().orElseThrow().id();
     } catch (StoreException failure) {
-      throw failure.refusal() == Refusal.OUTCOME_UNKNOWN ? Refusal.UNAVAILABLE.because("%s does not answer", NamespaceClient.GROUP) : failure;
+      throw failure.refusal() == Refusal.OUTCOME_UNKNOWN ? Refusal.UNAVAILABLE.because("%s does not respond", NamespaceClient.GROUP) : failure;
     }
   }
 

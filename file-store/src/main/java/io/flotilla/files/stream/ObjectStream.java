@@ -156,7 +156,7 @@ public final class ObjectStream extends InputStream {
     if (!tryCopies(group)) {
       copies = node.namespace().chunk(group.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
       if (!tryCopies(group)) {
-        throw Refusal.UNREADABLE.because("no node that answers has a good copy of chunk %d at offset %d", group.chunk(), group.offset());
+        throw Refusal.UNREADABLE.because("no reachable node has a good copy of chunk %d at offset %d", group.chunk(), group.offset());
       }
     }
   }

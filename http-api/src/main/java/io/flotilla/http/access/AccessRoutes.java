@@ -144,7 +144,7 @@ public final class AccessRoutes {
 
   private static void checkExists(AccessList list, String name) {
     if (!list.names().containsKey(name)) {
-      throw Problem.of(Problem.Kind.NOT_FOUND, "the name %s does not exist".formatted(name)).refused();
+      throw Problem.of(Problem.Kind.NOT_FOUND, "the user %s does not exist".formatted(name)).refused();
     }
   }
 

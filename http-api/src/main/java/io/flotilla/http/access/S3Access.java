@@ -25,7 +25,7 @@ public final class S3Access implements S3Keys, Service {
   public Optional<S3Keys.Key> find(String id) throws IOException {
     boolean isCopied = keys.list().flatMap(list -> list.s3Key(id)).isPresent() && keys.secretOf(id).isPresent();
     if (!isCopied && S3KeyClient.isId(id) && !nextRefresh().join()) {
-      throw new IOException("this node does not know the key, and the group meta does not answer");
+      throw new IOException("this node does not know the key, and the group meta does not respond");
     }
     return keys.list().flatMap(list -> list.s3Key(id).filter(key -> key.isValidAt(System.currentTimeMillis()))
         .flatMap(key -> keys.secretOf(id).map(secret -> new S3Keys.Key(secret, key.name(), list.names().get(key.name())))));

@@ -40,7 +40,7 @@ final class GroupAnswers {
       return Problem.of(Problem.Kind.CONFLICT,
           "the group %s is full; its nodes need more free disk space, or a larger heap".formatted(EtcdGroup.ID));
     }
-    String detail = "the group %s cannot answer (%s)".formatted(EtcdGroup.ID, error.message());
+    String detail = "the group %s cannot respond (%s)".formatted(EtcdGroup.ID, error.message());
     return call.isRead() || error.equals(EtcdError.TOO_MANY_REQUESTS)
         ? Problem.unavailable(detail, 1)
         : Problem.outcomeUnknown(detail);

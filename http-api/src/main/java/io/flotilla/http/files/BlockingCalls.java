@@ -73,7 +73,7 @@ final class BlockingCalls<T> {
   }
 
   private static String lateAfter(Duration limit) {
-    return "the file store has not answered within %d s; see whether the group %s has a leader"
+    return "the file store has not responded within %d s; see whether the group %s has a leader"
         .formatted(limit.toSeconds(), NamespaceClient.GROUP);
   }
 

@@ -30,7 +30,7 @@ final class RegisterAnswers {
           "value: %d bytes, but at most %d are allowed".formatted(bytes, RegisterRequest.MAX_VALUE_BYTES)));
       case RegisterReply.NotApplied(var reason) -> problem(Problem.unavailable(reason.message(), RETRY_AFTER_SECONDS));
       case RegisterReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
-          "the write may have been applied, or may still be; read the register, or repeat the write if it has a version"));
+          "the write may have been applied, or may still be; read the register, or retry the write if it has a version"));
     };
   }
 

@@ -68,7 +68,7 @@ final class PipelineParser {
       return charset.newDecoder().decode(ByteBuffer.wrap(body, markBytes, body.length - markBytes)).toString()
           .getBytes(StandardCharsets.UTF_8);
     } catch (CharacterCodingException _) {
-      throw Problem.badRequest("body: the text in %s is cut off or damaged".formatted(charset)).refused();
+      throw Problem.badRequest("body: the text in %s is truncated or damaged".formatted(charset)).refused();
     }
   }
 

@@ -41,7 +41,7 @@ final class StoreAccess {
   /** Lease ids are not secret. Without this check, a name could end the locks of another one, or keep a dead holder's lock forever. */
   static void checkOwner(Caller caller, String place, LeaseId lease) {
     if (!lease.owner().equals(caller.name())) {
-      caller.check(place + " belongs to another name", RequiredPermission.ADMIN);
+      caller.check(place + " belongs to another user", RequiredPermission.ADMIN);
     }
   }
 

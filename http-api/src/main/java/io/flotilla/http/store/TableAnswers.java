@@ -91,7 +91,7 @@ final class TableAnswers {
   /** Unlike other writes, a drop needs no session to be repeated. */
   static Response ofFailedDrop(Throwable failure) {
     return failure.getCause() instanceof TableException refusal && refusal.reply() instanceof KvReply.OutcomeUnknown
-        ? Answers.problem(Problem.outcomeUnknown("the table may be partly dropped; repeat the request"))
+        ? Answers.problem(Problem.outcomeUnknown("the table may be partly dropped; retry the request"))
         : ofFailure(failure);
   }
 

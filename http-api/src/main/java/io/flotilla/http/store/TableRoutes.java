@@ -111,7 +111,7 @@ public final class TableRoutes {
 
   /** The task continues after the answer 202. */
   private static CompletionStage<Response> await(CompletableFuture<Boolean> task, String name, String done) {
-    String note = "the table '%s' is still being %s; repeat the request to wait for the end".formatted(name, done);
+    String note = "the table '%s' is still being %s; retry the request to wait for the end".formatted(name, done);
     Response inProgress = Answers.json(Map.of("detail", note)).withStatus(202).withHeader("Location", locationOf(name));
     return task.thenApply(result -> Answers.json(Map.of(done, result)))
         .completeOnTimeout(inProgress, MAX_WAIT_SECONDS, TimeUnit.SECONDS);

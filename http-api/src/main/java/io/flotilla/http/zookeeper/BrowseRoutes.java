@@ -104,7 +104,7 @@ public final class BrowseRoutes {
           Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist"));
       case TreeOutcome.Replied(var reply) -> call.reads().counted(answer.apply(expected.cast(reply)));
       case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
-          Answers.problem(Problem.unavailable("the group %s has not answered in time".formatted(TreeClient.GROUP), 1));
+          Answers.problem(Problem.unavailable("the group %s has not responded in time".formatted(TreeClient.GROUP), 1));
     });
   }
 

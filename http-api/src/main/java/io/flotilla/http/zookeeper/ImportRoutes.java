@@ -140,7 +140,7 @@ public final class ImportRoutes {
 
   private CompletionStage<Response> answer(Call call, Supplier<CompletionStage<TreeOutcome>> step) {
     TreeGroup.require(directory);
-    String silence = "the group %s has not answered in time".formatted(TreeClient.GROUP);
+    String silence = "the group %s has not responded in time".formatted(TreeClient.GROUP);
     return step.get().thenApply(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.ImportState state) -> Answers.json(documentOf(state));
       case TreeOutcome.Replied(TreeReply.ImportRefused(var reason)) -> conflict(reason);

@@ -110,7 +110,7 @@ final class RestoreStart {
     long revision = restore.revision();
     if (states.hasGivenUp(revision)) {
       return states.where(state -> state.isClosedFor(revision)).keys() == 0 ? abandon(revision, states)
-          : conflict("the cluster has a part of a restore that was given up; restore into a new cluster");
+          : conflict("the cluster has a part of a restore that was aborted; restore into a new cluster");
     }
     if (!restore.backup().equals(backup.sha256())) {
       return conflict(("the restore of another backup has begun, whose SHA-256 is %s; continue it with that file, "

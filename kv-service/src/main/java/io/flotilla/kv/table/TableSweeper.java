@@ -56,7 +56,7 @@ public final class TableSweeper {
     for (TableInfo table : all) {
       swept = swept.thenCompose(_ -> tables.sweepIfDue(table.name())).handle((isSwept, failure) -> {
         if (failure != null) {
-          LOG.warn("The daily sweep of the table {} has failed, and will be repeated: {}", table.name(), failure.getMessage());
+          LOG.warn("The daily sweep of the table {} has failed, and will be retried: {}", table.name(), failure.getMessage());
         } else if (isSwept) {
           LOG.info("Swept the table {}", table.name());
         }

@@ -46,7 +46,7 @@ public final class ClusterJobClient implements JobClient {
   private CompletionStage<JobReply> ask(Function<ActorRef<JobReply>, CoordinatorProtocol> request) {
     return coordinator.current().map(known ->
         AskPattern.<CoordinatorProtocol, JobReply>ask(known.coordinator(), request::apply, LIMIT, system.scheduler())
-            .exceptionally(_ -> new JobReply.OutcomeUnknown("the coordinator on %s does not answer".formatted(known.node()))))
+            .exceptionally(_ -> new JobReply.OutcomeUnknown("the coordinator on %s does not respond".formatted(known.node()))))
         .orElseGet(() -> CompletableFuture.completedFuture(new JobReply.Unavailable("no coordinator for jobs at the moment")));
   }
 

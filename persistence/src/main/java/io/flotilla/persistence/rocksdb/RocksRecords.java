@@ -188,7 +188,7 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
       try {
         database.limitOpenFiles(each);
       } catch (IOException | IOError e) {
-        RocksOptions.LOG.debug("A database keeps its limit of open files: {}", e.toString());
+        RocksOptions.LOG.debug("A database keeps its open-file limit: {}", e.toString());
       }
     }
   }

@@ -85,7 +85,7 @@ public record EtcdSettings(PortSettings port, GatewaySettings gateway, Optional<
   private static int maxConnections(SettingsReader block, long heapBytes, int maxFiles) {
     int wanted = count(block, "max-connections", heapBytes / HEAP_BYTES_PER_CONNECTION);
     if (wanted > maxFiles) {
-      LOG.warn("The limit of open files (ulimit -n) allows only {} connections of etcd's clients, instead of {}",
+      LOG.warn("The open-file limit (ulimit -n) allows only {} connections of etcd's clients, instead of {}",
           maxFiles, wanted);
     }
     return Math.min(wanted, maxFiles);

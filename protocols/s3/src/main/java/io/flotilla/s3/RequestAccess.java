@@ -116,7 +116,7 @@ record RequestAccess(String caller, S3Permissions permissions, S3Target target, 
     audit.accept(url, S3Error.ACCESS_DENIED);
     return S3Error.ACCESS_DENIED.because(isAnonymous()
         ? "The request must be signed with an S3 key, because no policy lets everybody %s %s".formatted(action, url)
-        : "The name %s may not %s %s".formatted(caller, action, url));
+        : "The user %s may not %s %s".formatted(caller, action, url));
   }
 
   boolean isAnonymous() {

@@ -23,7 +23,7 @@ record AttemptFailure(Failure failure, boolean reachedNode) {
     boolean isSuperseded = status == 409 && answer.body().has("latestSequence");
     Failure failure = isDenial || isSuperseded || (answer.isRefusal() && !isPassing)
         ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
-        : Failure.of(Kind.UNAVAILABLE, endpoint + " answers: " + answer.describe());
+        : Failure.of(Kind.UNAVAILABLE, endpoint + " responds: " + answer.describe());
     return new AttemptFailure(failure, answer.body().has("outcome"));
   }
 
@@ -34,7 +34,7 @@ record AttemptFailure(Failure failure, boolean reachedNode) {
 
   private static String describe(Throwable error) {
     if (error instanceof MalformedAnswerException) {
-      return "gives an answer that is not Flotilla's: " + error.getMessage();
+      return "returns a response that is not Flotilla's: " + error.getMessage();
     } else if (error instanceof UnknownHostException) {
       return "has an unknown host";
     } else if (hasCause(error, CertificateException.class)) {

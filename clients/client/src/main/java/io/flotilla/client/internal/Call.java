@@ -96,7 +96,7 @@ final class Call<T> implements Attempt.Listener {
       }
       silenceNanos *= 2;
       if (failures == 0) {
-        lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not answer");
+        lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not respond");
       }
     }
     transport.onSilence(generation);

@@ -45,7 +45,7 @@ final class Connection {
 
   /** Connects, sends the first exchange, and then reads responses until the connection ends. */
   void run(Exchange first) {
-    Throwable end = new EOFException("the connection was closed without an answer");
+    Throwable end = new EOFException("the connection was closed without a response");
     try {
       first.whenAborted(this::close);
       connect(pool.url());

@@ -56,7 +56,7 @@ final class ResponseReader {
   private int statusIn(String line) throws ProtocolException {
     boolean hasThreeDigits = line.length() == STATUS_END || line.startsWith(" ", STATUS_END);
     if (!line.startsWith(VERSION) || !hasThreeDigits) {
-      throw new ProtocolException("the answer does not begin with a status line of HTTP/1.1");
+      throw new ProtocolException("the response does not begin with a status line of HTTP/1.1");
     }
     isHttp11 = line.startsWith("1", VERSION.length());
     return (int) numberIn(line.substring(STATUS_START, STATUS_END), 10);
@@ -67,7 +67,7 @@ final class ResponseReader {
     for (String line = readLine(); !line.isEmpty(); line = readLine()) {
       int colon = line.indexOf(':');
       if (colon <= 0) {
-        throw new ProtocolException("a header of the answer has no name");
+        throw new ProtocolException("a header of the response has no name");
       }
       headers.merge(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip(), (one, other) -> one + "," + other);
     }
@@ -94,12 +94,12 @@ final class ResponseReader {
 
   private void readChunks(String coding, BodySink sink) throws IOException {
     if (!coding.equalsIgnoreCase("chunked")) {
-      throw new ProtocolException("the answer has another Transfer-Encoding than chunked");
+      throw new ProtocolException("the response has a Transfer-Encoding other than chunked");
     }
     for (long size = readChunkSize(); size > 0; size = readChunkSize()) {
       readBytes(size, sink);
       if (!readLine().isEmpty()) {
-        throw new ProtocolException("a chunk of the answer is longer than its size");
+        throw new ProtocolException("a chunk of the response is longer than its size");
       }
     }
     readHeaders();
@@ -118,7 +118,7 @@ final class ResponseReader {
     } catch (NumberFormatException e) {
       // Refused below.
     }
-    throw new ProtocolException("a status or a length in the answer is not a number");
+    throw new ProtocolException("a status or a length in the response is not a number");
   }
 
   private void readBytes(long count, BodySink sink) throws IOException {
@@ -143,7 +143,7 @@ final class ResponseReader {
 
   private char readCharacter() throws IOException {
     if (--roomForLines < 0) {
-      throw new ProtocolException("the head of the answer has more than " + (MAX_HEAD_BYTES >> 10) + " KiB");
+      throw new ProtocolException("the head of the response has more than " + (MAX_HEAD_BYTES >> 10) + " KiB");
     }
     requireBytes();
     return (char) Byte.toUnsignedInt(buffer[position++]);
@@ -151,7 +151,7 @@ final class ResponseReader {
 
   private void requireBytes() throws IOException {
     if (!awaitBytes()) {
-      throw new EOFException("the answer breaks off");
+      throw new EOFException("the response is truncated");
     }
   }
 }

@@ -68,12 +68,12 @@ final class BoltReader {
     Bolt.Meta second = metaAt(file, first.pageBytes());
     Bolt.Meta latest = second.transaction() > first.transaction() ? second : first;
     boolean isWhole = latest.pages() <= Math.min(Integer.MAX_VALUE, file.byteSize() / latest.pageBytes());
-    throwUnless(isWhole, file.byteSize(), "the file is cut off: it must have %d pages of %d bytes".formatted(latest.pages(), latest.pageBytes()));
+    throwUnless(isWhole, file.byteSize(), "the file is truncated: it must have %d pages of %d bytes".formatted(latest.pages(), latest.pageBytes()));
     return latest;
   }
 
   private static Bolt.Meta metaAt(MemorySegment file, long offset) throws BadSnapshotException {
-    throwUnless(offset + Bolt.Meta.BYTES <= file.byteSize(), file.byteSize(), "the file is cut off, or is not a snapshot of etcd");
+    throwUnless(offset + Bolt.Meta.BYTES <= file.byteSize(), file.byteSize(), "the file is truncated, or is not a snapshot of etcd");
     ByteBuffer page = file.asSlice(offset, Bolt.Meta.BYTES).asByteBuffer().order(LITTLE_ENDIAN);
     throwUnless(offset > 0 || Bolt.Meta.hasMagic(page), offset, "the file is not a snapshot of etcd, or its start is damaged");
     return Bolt.Meta.of(page).filter(meta -> meta.pageBytes() >= MIN_PAGE_BYTES && meta.pageBytes() <= MAX_PAGE_BYTES)

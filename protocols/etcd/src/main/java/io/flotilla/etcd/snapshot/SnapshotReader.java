@@ -89,7 +89,7 @@ public final class SnapshotReader implements Closeable {
 
   private void checkHash(MemorySegment file) throws IOException {
     long databaseBytes = file.byteSize() - HASH_BYTES;
-    throwUnless(databaseBytes % SECTOR_BYTES == 0, file.byteSize(), "the file is cut off, or has additional bytes at its end");
+    throwUnless(databaseBytes % SECTOR_BYTES == 0, file.byteSize(), "the file is truncated, or has additional bytes at its end");
     MessageDigest digest = Bolt.newDigest();
     for (long offset = 0; offset < databaseBytes; offset += HASHED_AT_ONCE_BYTES) {
       MemorySegment part = file.asSlice(offset, Math.min(HASHED_AT_ONCE_BYTES, databaseBytes - offset));

@@ -111,9 +111,9 @@ public final class Payload extends BlockInputStream {
       }
       return count;
     } catch (SocketTimeoutException _) {
-      throw S3Error.REQUEST_TIMEOUT.because("The client went silent after " + progress());
+      throw S3Error.REQUEST_TIMEOUT.because("The client stopped sending after " + progress());
     } catch (IOException broken) {
-      throw S3Error.INCOMPLETE_BODY.because("The body is cut off after " + progress() + ": " + broken.getMessage())
+      throw S3Error.INCOMPLETE_BODY.because("The body is truncated after " + progress() + ": " + broken.getMessage())
           .with("NumberBytesExpected", length).with("NumberBytesProvided", receivedBytes);
     }
   }

@@ -74,9 +74,9 @@ final class Delimited {
       end += Math.max(0, count);
       return count >= 0;
     } catch (SocketTimeoutException _) {
-      throw S3Error.REQUEST_TIMEOUT.because("The client went silent within the form");
+      throw S3Error.REQUEST_TIMEOUT.because("The client stopped sending within the form");
     } catch (IOException broken) {
-      throw S3Error.INCOMPLETE_BODY.because("The form is cut off: " + broken.getMessage());
+      throw S3Error.INCOMPLETE_BODY.because("The form is truncated: " + broken.getMessage());
     }
   }
 

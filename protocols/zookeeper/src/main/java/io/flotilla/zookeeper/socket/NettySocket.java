@@ -113,7 +113,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
     end(CloseReason.FOUR_LETTER_WORD);
     setPaused(true); // A tool such as nc ends its output after the word. Netty would close the socket when it reads that.
-    Background.watch("The answer to a four-letter word",
+    Background.watch("The response to a four-letter word",
         answer.get().thenAccept(text -> onPortThread(() -> sendLast(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))));
   }
 

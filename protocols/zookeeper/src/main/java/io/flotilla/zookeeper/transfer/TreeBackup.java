@@ -57,9 +57,9 @@ public final class TreeBackup {
       case TreeOutcome.Replied(TreeReply.ViewLost(var reason)) -> lacksView(reason);
       case TreeOutcome.Replied(TreeReply.ZnodeTooLarge(var path, long bytes)) -> new Refused(limits.tooLarge(path, bytes));
       case TreeOutcome.Replied(TreeReply.Importing _) ->
-          new Refused("an import into ZooKeeper's tree is in progress; to end it, run: flotilla zk give-up");
+          new Refused("an import into ZooKeeper's tree is in progress; to abort it, run: flotilla zk give-up");
       case TreeOutcome.Replied _, TreeOutcome.Full _, TreeOutcome.Unknown _ ->
-          new Failed("the group %s does not answer".formatted(TreeClient.GROUP));
+          new Failed("the group %s does not respond".formatted(TreeClient.GROUP));
     };
   }
 

@@ -108,7 +108,7 @@ final class DeletedGroup {
     List.of("n1", "n2").forEach(this::retire);
     expectRefusal("n3 still uses it");
     world.node("n3").crash();
-    expectRefusal("n3 does not answer");
+    expectRefusal("n3 does not respond");
     retired.add("n3");
     world.node("n3").start();
     world.advance(Duration.ofSeconds(5));

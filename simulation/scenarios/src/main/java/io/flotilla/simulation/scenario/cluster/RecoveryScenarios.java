@@ -116,12 +116,12 @@ public final class RecoveryScenarios {
     String first = story.lost.getFirst();
     story.crash(List.of(first));
     expectRefusal(story.world, story.request(List.of(first, "n9")), "[n9] does not exist");
-    expectRefusal(story.world, story.request(story.lost), "answering: " + story.lost.getLast());
+    expectRefusal(story.world, story.request(story.lost), "reachable: " + story.lost.getLast());
     story.crash(story.lost);
     expectRefusal(story.world, story.request(List.of(first)), "not named as lost: " + story.lost.getLast());
     List<String> allButOne = story.allNodes().subList(0, 3);
     story.crash(allButOne);
-    expectRefusal(story.world, story.request(story.allNodes()), "answering: " + story.survivors.getLast());
+    expectRefusal(story.world, story.request(story.allNodes()), "reachable: " + story.survivors.getLast());
     story.expectRecovery(allButOne, NONE, ALL_GROUPS);
     story.start(allButOne);
     story.write();

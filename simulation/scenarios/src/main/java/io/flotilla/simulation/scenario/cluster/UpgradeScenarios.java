@@ -62,7 +62,7 @@ public final class UpgradeScenarios {
     restart(world, cluster, "n2", Level.FIRST);
     cluster.expectAllWrites("n2", LIMIT);
     world.node("n2").crash();
-    expectConflict(world, cluster, "n2 does not answer");
+    expectConflict(world, cluster, "n2 does not respond");
     world.node("n2").start();
     restart(world, cluster, "n2", Level.HIGHEST);
 
