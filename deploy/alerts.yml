@@ -69,7 +69,7 @@ groups:
         expr: max(flotilla_files_unreadable_pieces) > 0
         for: 5m
         labels: { severity: critical }
-        annotations: { summary: "Some bytes have no good copy on any node that answers. 'flotilla files check' names their objects." }
+        annotations: { summary: "Some file data has no good copy on any reachable node. 'flotilla files check' lists the objects." }
       - alert: FlotillaFileRepairsAreStuck
         expr: flotilla_files_round_age_seconds > 600
         for: 5m
