@@ -21,7 +21,7 @@ groups:
         expr: max by (group) (flotilla_raft_failover_waiting) > 0
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: "{{ $labels.group }} goes on with its witness, so new writes are in only one zone. Bring the other one back." }
+        annotations: { summary: "{{ $labels.group }} continues with its witness, so new writes are in only one zone. Bring the other one back." }
       - alert: FlotillaNodeFillsUp
         expr: min by (node) (predict_linear(flotilla_node_free_bytes[1h], 4 * 3600)) <= 0
         for: 15m
@@ -31,7 +31,7 @@ groups:
         # The gauge shows a pause for only about two minutes, so "for" would miss pauses that are further apart.
         expr: max by (instance) (max_over_time(jvm_gc_pause_seconds_max[1h]) and on (instance) flotilla_build_info) > 0.35
         labels: { severity: warning }
-        annotations: { summary: "Within the last hour, a garbage collection stopped {{ $labels.instance }} long enough to start an election. Give it more heap or processors." }
+        annotations: { summary: "Within the last hour, a garbage collection stopped {{ $labels.instance }} long enough to start an election. Give it more heap or cores." }
       - alert: FlotillaBackupIsLate
         expr: time() - max(flotilla_backup_last_timestamp_seconds) > 26 * 3600
         for: 1h
