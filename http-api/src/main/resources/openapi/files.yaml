@@ -104,15 +104,129 @@ paths:
           description: The bucket does not exist, or the file store is disabled.
         default: {$ref: '#/components/responses/Problem'}
 
-  /v1/files/buckets/{bucket}/object:
+  /v1/files/buckets/{bucket}/deleted:
     get:
-      operationId: getObjectDetails
+      operationId: listDeletedObjects
       tags: [files]
-      summary: Show the size, ETag and headers of an object
+      summary: List the objects in a folder whose current version is a delete marker
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - name: prefix
+          in: query
+          description: The key prefix. The caller needs read permission for all of it.
+          schema: {type: string}
+        - name: after
+          in: query
+          description: The `next` of the previous page.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: How many folders and versions to scan. A page can be empty and still have a `next`.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        '200':
+          description: One page. It has all subfolders, including those that contain only old versions.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BucketFolder'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The bucket does not exist, or the file store is disabled.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/settings:
+    get:
+      operationId: getBucketSettings
+      tags: [files]
+      summary: Show a bucket's versioning, public access and object lock
+      description: The caller needs a permission for any prefix in the bucket.
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+      responses:
+        '200':
+          description: The settings.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BucketSettings'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The bucket does not exist, or the file store is disabled.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/versions:
+    get:
+      operationId: listObjectVersions
+      tags: [files]
+      summary: List the versions of an object
       security: [token: [read]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
         - $ref: '#/components/parameters/ObjectKey'
+        - name: after
+          in: query
+          description: The `next` of the previous page.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: The maximum number of versions.
+          schema: {type: integer, minimum: 1, maximum: 100, default: 100}
+      responses:
+        '200':
+          description: One page, newest first. It is empty if the key has no versions.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ObjectVersionPage'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The bucket does not exist, or the file store is disabled.
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: restoreObjectVersion
+      tags: [files]
+      summary: Restore an old version by copying it to a new current version
+      description: The copy has the old version's data, headers and tags, but not its retention or legal hold.
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: version
+          in: query
+          required: true
+          description: The id of the version to restore.
+          schema: {type: string}
+        - name: etag
+          in: query
+          description: The ETag of the current version. Without it, the object must be deleted.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The new current version.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestoredVersion'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The version is missing or a delete marker, the object with that ETag was deleted, or the file store is disabled.
+        '409':
+          $ref: '#/components/responses/Problem'
+          description: Versioning is not enabled, or the old version was removed during the request.
+        '412':
+          $ref: '#/components/responses/Problem'
+          description: The current version does not match `etag`.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/object:
+    get:
+      operationId: getObjectDetails
+      tags: [files]
+      summary: Show the size, ETag, headers, tags and lock of an object
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/ObjectKey'
+        - $ref: '#/components/parameters/ObjectVersion'
       responses:
         '200':
           description: The object metadata.
@@ -159,6 +273,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Bucket'
         - $ref: '#/components/parameters/ObjectKey'
+        - $ref: '#/components/parameters/ObjectVersion'
         - name: etag
           in: query
           description: The ETag that the object must have.
@@ -294,6 +409,11 @@ components:
       required: true
       description: At most 1,024 bytes of UTF-8.
       schema: {type: string}
+    ObjectVersion:
+      name: version
+      in: query
+      description: A version id. The default is the current version.
+      schema: {type: string}
     Upload:
       name: upload
       in: path
@@ -398,7 +518,7 @@ components:
         modifiedMillis: {type: integer, format: int64, description: Since 1970.}
     ObjectDetails:
       type: object
-      required: [key, sizeBytes, modifiedMillis, etag, pieces, checksums, headers]
+      required: [key, sizeBytes, modifiedMillis, etag, pieces, checksums, headers, version, tags, retention, legalHold]
       properties:
         key: {type: string}
         sizeBytes: {type: integer, format: int64}
@@ -407,6 +527,55 @@ components:
         pieces: {type: integer}
         checksums: {type: object, additionalProperties: {type: string}, description: By algorithm.}
         headers: {type: object, additionalProperties: {type: string}, description: The stored headers.}
+        version: {type: [string, 'null'], description: The version id. Null if versioning was never enabled.}
+        tags: {type: object, additionalProperties: {type: string}}
+        retention: {$ref: '#/components/schemas/ObjectRetention'}
+        legalHold: {type: boolean}
+    ObjectRetention:
+      type: [object, 'null']
+      required: [mode, untilMillis]
+      properties:
+        mode: {type: string, description: GOVERNANCE or COMPLIANCE.}
+        untilMillis: {type: integer, format: int64, description: Unix time. It can be in the past.}
+    BucketSettings:
+      type: object
+      required: [versioning, publicRead, objectLock, defaultRetention]
+      properties:
+        versioning: {type: string, description: 'One of off, enabled and suspended.'}
+        publicRead: {type: boolean, description: Whether a policy lets anyone read or list some objects.}
+        objectLock: {type: boolean}
+        defaultRetention: {$ref: '#/components/schemas/BucketRetention'}
+    BucketRetention:
+      type: [object, 'null']
+      description: The retention of each new version that has none of its own. Either `days` or `years` is 0.
+      required: [mode, days, years]
+      properties:
+        mode: {type: string, description: GOVERNANCE or COMPLIANCE.}
+        days: {type: integer}
+        years: {type: integer}
+    ObjectVersionPage:
+      type: object
+      required: [versions, next]
+      properties:
+        versions:
+          type: array
+          items: {$ref: '#/components/schemas/ListedVersion'}
+        next: {type: [string, 'null'], description: Null on the last page.}
+    ListedVersion:
+      type: object
+      required: [version, sizeBytes, modifiedMillis, current, deleteMarker]
+      properties:
+        version: {type: string, description: The text `null` for a version written while versioning was not enabled.}
+        sizeBytes: {type: integer, format: int64}
+        modifiedMillis: {type: integer, format: int64, description: Unix time.}
+        current: {type: boolean}
+        deleteMarker: {type: boolean}
+    RestoredVersion:
+      type: object
+      required: [version, etag]
+      properties:
+        version: {type: string}
+        etag: {type: string, description: Without quotation marks.}
     ObjectDeletion:
       type: object
       required: [deleted, versionsKept]

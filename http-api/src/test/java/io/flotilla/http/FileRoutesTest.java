@@ -21,6 +21,11 @@ class FileRoutesTest {
       files/buckets/b?prefix=LONG     | 400 | prefix: must have at most 1024 bytes
       files/buckets/b/object          | 400 | key: must be given
       files/buckets/b/object?key=a%00 | 400 | query parameter key
+      files/buckets/b/versions        | 400 | key: must be given
+      files/buckets/b/versions?key=k&limit=101 | 400 | query parameter limit
+      files/buckets/b/versions?key=k&after=x   | 400 | after: must be a version id
+      files/buckets/b/object?key=k&version=1   | 400 | version: must be a version id
+      files/buckets/b/content?key=k&version=   | 400 | query parameter version
       """)
   void aRefusalSaysWhatToChange(String path, int status, String detail) {
     HttpResponse<String> answer = SERVER.get("/v1/" + path.replace("LONG", "k".repeat(1025)));

@@ -44,6 +44,7 @@ import io.flotilla.http.files.ContentRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.files.PieceRoutes;
 import io.flotilla.http.files.UploadRoutes;
+import io.flotilla.http.files.VersionRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.register.RegisterRoutes;
@@ -184,6 +185,7 @@ final class TestServer implements AutoCloseable {
         new FileStatusRoutes(Optional.empty()).routes(),
         new BucketRoutes(Optional.empty()).routes(),
         new ContentRoutes(Optional.empty()).routes(),
+        new VersionRoutes(Optional.empty()).routes(),
         new UploadRoutes(Optional.empty(), http).routes(),
         LinkRoutes.routes(() -> CompletableFuture.completedFuture(
             new LinkSurvey(List.of(new LinkSurvey.Pair("n1", "n2", LinkSurvey.LINK))))),

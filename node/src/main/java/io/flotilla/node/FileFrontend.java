@@ -25,6 +25,7 @@ import io.flotilla.http.files.ContentRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.files.PieceRoutes;
 import io.flotilla.http.files.UploadRoutes;
+import io.flotilla.http.files.VersionRoutes;
 import io.flotilla.metrics.FileGauges;
 import io.flotilla.metrics.S3Metrics;
 import io.flotilla.net.ConnectionMemory;
@@ -113,6 +114,7 @@ final class FileFrontend implements ServiceFrontend {
         new FileStatusRoutes(files.map(FileService::admin)).routes(),
         new BucketRoutes(files.map(FileService::objects)).routes(),
         new ContentRoutes(files.map(FileService::objects)).routes(),
+        new VersionRoutes(files.map(FileService::objects)).routes(),
         new UploadRoutes(files.map(FileService::objects), http).routes(),
         new PieceRoutes(files.map(FileService::backups), http).routes()).flatMap(List::stream).toList();
   }

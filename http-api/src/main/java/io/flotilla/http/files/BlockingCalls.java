@@ -104,10 +104,10 @@ final class BlockingCalls<T> {
   private static Problem problemOf(StoreException refused, Function<String, Problem> unknown) {
     String detail = refused.getMessage();
     return switch (refused.refusal()) {
-      case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_PIN, NO_SUCH_UPLOAD -> Problem.of(Problem.Kind.NOT_FOUND, detail);
+      case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_PIN, NO_SUCH_UPLOAD, NO_SUCH_VERSION -> Problem.of(Problem.Kind.NOT_FOUND, detail);
       case CONDITION_FAILED -> Problem.of(Problem.Kind.PRECONDITION_FAILED, detail);
       case INVALID_PART, PART_TOO_SMALL -> Problem.badRequest(detail);
-      case LOCKED -> Problem.of(Problem.Kind.CONFLICT, detail);
+      case LOCKED, SOURCE_CHANGED -> Problem.of(Problem.Kind.CONFLICT, detail);
       case OUTCOME_UNKNOWN -> unknown.apply(detail);
       default -> Problem.unavailable(detail, 1);
     };

@@ -6,6 +6,8 @@ import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.StoredObject;
+import io.flotilla.files.rules.Traits;
+import io.flotilla.files.rules.VersionId;
 import io.flotilla.http.Call;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
@@ -25,12 +27,19 @@ public final class BucketRoutes {
 
   private record BucketsJson(List<BucketJson> buckets) {}
 
-  private record ListedJson(String key, long sizeBytes, long modifiedMillis) {}
+  private record ListedJson(String key, long sizeBytes, long modifiedMillis) {
+    static ListedJson of(NamespaceReply.ListedObject object) {
+      return new ListedJson(object.key(), object.sizeBytes(), object.modifiedMillis());
+    }
+  }
 
   private record FolderJson(List<String> folders, List<ListedJson> objects, Optional<String> next) {}
 
+  private record RetentionJson(String mode, long untilMillis) {}
+
   private record ObjectJson(String key, long sizeBytes, long modifiedMillis, String etag, int pieces,
-      Map<String, String> checksums, Map<String, String> headers) {}
+      Map<String, String> checksums, Map<String, String> headers, Optional<String> version, Map<String, String> tags,
+      Optional<RetentionJson> retention, boolean legalHold) {}
 
   private final BlockingCalls<ObjectStore> calls;
 
@@ -43,6 +52,8 @@ public final class BucketRoutes {
     return List.of(
         Route.get("/v1/files/buckets", RequiredPermission.READ, this::buckets),
         Route.get("/v1/files/buckets/{bucket}", RequiredPermission.READ, this::folder),
+        Route.get("/v1/files/buckets/{bucket}/deleted", RequiredPermission.READ, this::deleted),
+        Route.get("/v1/files/buckets/{bucket}/settings", RequiredPermission.READ, this::settings),
         Route.get("/v1/files/buckets/{bucket}/object", RequiredPermission.READ, this::object));
   }
 
@@ -54,25 +65,51 @@ public final class BucketRoutes {
   }
 
   private CompletionStage<Response> folder(Call call) {
-    QueryParameters query = call.query("prefix", "after", "limit");
-    String prefix = ObjectNames.keyIn(query, "prefix");
-    Listing listing = new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
-        ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
+    Listing listing = listingOf(call);
     return calls.answer(call.reads(), store -> {
       NamespaceReply.ObjectPage page = store.list(listing);
-      List<ListedJson> objects = page.objects().stream()
-          .map(object -> new ListedJson(object.key(), object.sizeBytes(), object.modifiedMillis())).toList();
-      return new FolderJson(page.commonPrefixes(), objects, page.next());
+      return new FolderJson(page.commonPrefixes(), page.objects().stream().map(ListedJson::of).toList(), page.next());
     });
   }
 
-  private CompletionStage<Response> object(Call call) {
-    ObjectName name = ObjectNames.readable(call, call.query("key"));
+  /** The next page may skip the remaining versions of a key, because only its first version can be current. */
+  private CompletionStage<Response> deleted(Call call) {
+    Listing listing = listingOf(call);
     return calls.answer(call.reads(), store -> {
-      StoredObject object = store.find(name).object();
+      NamespaceReply.VersionPage page = store.versions().list(listing, Optional.empty());
+      List<ListedJson> markers = page.versions().stream().filter(version -> version.isCurrent() && version.isMarker())
+          .map(version -> ListedJson.of(version.object())).toList();
+      return new FolderJson(page.commonPrefixes(), markers, page.next());
+    });
+  }
+
+  private static Listing listingOf(Call call) {
+    QueryParameters query = call.query("prefix", "after", "limit");
+    String prefix = ObjectNames.keyIn(query, "prefix");
+    return new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
+        ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
+  }
+
+  private CompletionStage<Response> settings(Call call) {
+    call.query();
+    String bucket = ObjectNames.visibleBucket(call);
+    return calls.answer(call.reads(), store -> BucketSettingsJson.read(store, bucket));
+  }
+
+  private CompletionStage<Response> object(Call call) {
+    QueryParameters query = call.query("key", "version");
+    ObjectName name = ObjectNames.readable(call, query);
+    Optional<VersionId> id = WantedVersions.idIn(query, "version");
+    return calls.answer(call.reads(), store -> {
+      NamespaceReply.FoundVersion version = WantedVersions.find(store, name, id);
+      StoredObject object = version.found().object();
+      Traits traits = version.traits();
       ObjectInfo info = object.info();
       return new ObjectJson(name.key(), info.sizeBytes(), info.modifiedMillis(), info.etag(), object.pieces().size(),
-          info.checksum().map(sum -> Map.of(sum.algorithm(), sum.value())).orElse(Map.of()), info.headers());
+          info.checksum().map(sum -> Map.of(sum.algorithm(), sum.value())).orElse(Map.of()), info.headers(),
+          version.id().map(VersionId::toString), traits.tags(),
+          traits.retention().map(period -> new RetentionJson(period.mode().name(), period.untilMillis())),
+          traits.legalHold().orElse(false));
     });
   }
 }

@@ -8,6 +8,7 @@ import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.rules.VersionId;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -39,13 +40,14 @@ public final class ContentRoutes {
   }
 
   private CompletionStage<Response> download(Call call) {
-    QueryParameters query = call.query("key", "etag", "limit");
+    QueryParameters query = call.query("key", "version", "etag", "limit");
     ObjectNames.refuseConditions(call);
     ObjectName name = ObjectNames.readable(call, query);
     Optional<String> etag = query.string("etag");
+    Optional<VersionId> id = WantedVersions.idIn(query, "version");
     long limit = query.number("limit", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE);
     return calls.read(store -> {
-      NamespaceReply.Found found = store.find(name);
+      NamespaceReply.Found found = WantedVersions.find(store, name, id).found();
       ObjectInfo info = found.object().info();
       if (etag.isPresent() && !etag.get().equals(info.etag())) {
         throw changed(name);

@@ -1,5 +1,6 @@
 package io.flotilla.http.files;
 
+import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -19,6 +20,15 @@ final class ObjectNames {
     String bucket = bucketOf(call);
     if (!new S3Permissions(call.caller().permissions()).mayRead(bucket, prefix)) {
       throw call.caller().forbidden("bucket", "read for '%s'".formatted(S3Permissions.urlOf(bucket, prefix)));
+    }
+    return bucket;
+  }
+
+  /** The bucket of the path. Refuses the request unless the caller has some permission in it. */
+  static String visibleBucket(Call call) {
+    String bucket = bucketOf(call);
+    if (!new S3Permissions(call.caller().permissions()).maySee(bucket)) {
+      throw call.caller().forbidden("bucket", "read for a prefix in '%s'".formatted(S3Permissions.urlOf(bucket, "")));
     }
     return bucket;
   }
@@ -43,6 +53,11 @@ final class ObjectNames {
     CONDITIONS.stream().filter(name -> call.request().header(name).isPresent()).findFirst().ifPresent(name -> {
       throw Problem.badRequest("header %s: not supported here; use the parameter etag".formatted(name)).refused();
     });
+  }
+
+  /** A write replaces only the object with the parameter {@code etag}. Without that parameter, it replaces no object. */
+  static Condition replacementCondition(QueryParameters query) {
+    return query.string("etag").<Condition>map(etag -> new Condition.IfMatch(List.of(etag))).orElseGet(Condition.IfAbsent::new);
   }
 
   /** Empty if the parameter is missing. */

@@ -85,8 +85,7 @@ public final class UploadRoutes {
     QueryParameters query = call.query("key", "etag");
     ObjectName name = ObjectNames.writable(call, query);
     long id = idOf(call);
-    Condition condition = query.string("etag").<Condition>map(etag -> new Condition.IfMatch(List.of(etag)))
-        .orElseGet(Condition.IfAbsent::new);
+    Condition condition = ObjectNames.replacementCondition(query);
     return bodies.readFields(call, List.of("parts"), body -> {
       List<String> etags = body.strings("parts", true);
       if (etags.isEmpty() || etags.size() > MAX_PARTS) {
