@@ -1,24 +1,28 @@
-// Names with their permissions, tokens and S3 keys.
+// Users with their permissions, tokens and S3 keys.
 
 import { get, request, send } from './api.js';
 import { action, button, checkbox, field } from './controls.js';
 import { ask, inform } from './dialog.js';
 import { html } from './dom.js';
+import { listFilter } from './filter.js';
 import { dateAndTime, plural } from './format.js';
 import { ACTIONS, badge, empty, heading, keyText, long, marked, note, notice, table } from './widgets.js';
 
 const FLAGS = { operate: 'Operate the cluster', jobs: 'Run jobs', admin: 'Administer everything' };
 const NO_PERMISSIONS = { name: '', read: [], write: [] };
 
-export function access({ session }) {
+export function access({ session, refresh }) {
+  const filter = listFilter(({ name, read, write, tokens }) => [name, ...read, ...write, ...tokens.map(({ id }) => id)], refresh);
   return async () => {
     const list = await get('access');
-    const tools = button('New name', () => edit(list, NO_PERMISSIONS), { class: 'primary' });
-    return [heading('h1', { title: 'Access', about: 'A name stands for a person or a program.', tools }),
-      !list.accessControl && notice('accent', html.strong('Access control is off on this node'),
-        html.p('Only the S3 port asks for a key. To require tokens, set ', html.code('flotilla.access = on'))),
-      html.section({ class: 'card' }, table(['Name', long('Permissions'), long('Tokens and S3 keys'), ACTIONS],
-        list.names.map(each => nameRow(list, each, session)), empty('No names yet')))];
+    const users = filter(list.names);
+    const tools = button('New user', () => edit(list, NO_PERMISSIONS), { class: 'primary' });
+    return [heading('h1', { title: 'Access', about: 'Users with their permissions and credentials.', tools }),
+      !list.accessControl && notice('accent', html.strong('Access control is disabled on this node'),
+        html.p('Only the S3 port requires a key. To require tokens, set ', html.code('flotilla.access = on'))),
+      html.section({ class: 'card stack' }, users.field,
+        table(['User', long('Permissions'), long('Tokens and S3 keys'), ACTIONS],
+          users.matches.map(each => userRow(list, each, session)), users.noMatch ?? empty('No users yet')))];
   };
 }
 
@@ -29,7 +33,7 @@ const change = ({ number }, method, path, body) => request(`access/${path}`, {
   headers: { 'Flotilla-As-Of': number, ...body && { 'Content-Type': 'application/json' } },
 });
 
-function nameRow(list, entry, session) {
+function userRow(list, entry, session) {
   const { name, tokens } = entry;
   return [keyText(name), permissionsOf(entry),
     tokens.length > 0 ? tokens.map(token => tokenLine(list, name, token)) : note('none'),
@@ -50,7 +54,7 @@ function permissionsOf(entry) {
 function tokenLine(list, name, { id, expires, s3 }) {
   const end = Date.parse(expires);
   const revoke = () => ask(`Revoke ${id}`, 'Revoke', () => change(list, 'DELETE', `${name}/tokens/${id}`),
-    note(`Programs and people that use it can no longer act as ${name}.`));
+    note(`Clients can no longer use it to authenticate as ${name}.`));
   return html.div({ class: 'row credential' }, badge('quiet', s3 ? 'S3' : 'token'), keyText(id),
     expires && marked(end < Date.now() ? 'warning' : 'quiet', `${end < Date.now() ? 'expired' : 'until'} ${dateAndTime(end)}`),
     action('Revoke', id, revoke));
@@ -62,17 +66,17 @@ function edit(list, entry) {
   }
   const save = values => {
     const name = entry.name || values.name;
-    if (!entry.name && list.names.some(each => each.name === name)) throw new Error(`The name ${name} exists already.`);
+    if (!entry.name && list.names.some(each => each.name === name)) throw new Error(`The user ${name} already exists.`);
     const prefixes = verb => [...values[`${verb}All`] ? [''] : [], ...values[verb].split(/\r?\n/).filter(Boolean)];
     const flags = Object.fromEntries(Object.keys(FLAGS).map(flag => [flag, flag in values]));
     return change(list, 'PUT', encodeURIComponent(name), { read: prefixes('read'), write: prefixes('write'), ...flags });
   };
   const prefixFields = verb => [
-    html.label(`Prefixes that it may ${verb}, one on each line`,
+    html.label(`Prefixes that the user may ${verb}, one per line`,
       html.textarea({ name: verb, rows: 3, spellcheck: 'false' }, entry[verb].filter(Boolean).join('\n'))),
-    html.div({ class: 'row' }, checkbox(`It may ${verb} all keys`, `${verb}All`, entry[verb].includes('')))];
-  ask(entry.name ? `Edit ${entry.name}` : 'New name', 'Save', save,
-    !entry.name && field('Name', 'name', { required: true, pattern: '[A-Za-z0-9][A-Za-z0-9._@\\-]{0,63}' }),
+    html.div({ class: 'row' }, checkbox(`May ${verb} all keys`, `${verb}All`, entry[verb].includes('')))];
+  ask(entry.name ? `Edit ${entry.name}` : 'New user', 'Save', save,
+    !entry.name && field('User name', 'name', { required: true, pattern: '[A-Za-z0-9][A-Za-z0-9._@\\-]{0,63}' }),
     prefixFields('read'), prefixFields('write'),
     note('For files, a prefix begins with s3://, such as s3://photos/2027/.'),
     html.div({ class: 'row' }, Object.entries(FLAGS).map(([flag, text]) => checkbox(text, flag, entry[flag]))));
@@ -93,7 +97,7 @@ function createSecret(entry, collection, kind) {
 }
 
 function remove(list, { name, tokens }, session) {
-  ask(`Remove ${name}`, 'Remove the name', () => change(list, 'DELETE', name),
-    note(`This also ends ${plural(tokens.length, 'token or S3 key', 'tokens and S3 keys')}.`),
-    name === session.name && notice('warning', html.p('This is your own name. You will be logged out.')));
+  ask(`Remove ${name}`, 'Remove the user', () => change(list, 'DELETE', name),
+    note(`This also revokes ${plural(tokens.length, 'token or S3 key', 'tokens and S3 keys')}.`),
+    name === session.name && notice('warning', html.p('You are logged in as this user. You will be logged out.')));
 }

@@ -1,12 +1,14 @@
 // Requests to the REST API, and links within the console.
 
+import { escaped } from './format.js';
+
 /** Longer than the node's own time limits, so it ends only requests to a silent node. */
 const READ_LIMIT_MILLIS = 12_000;
 
 const TITLES = {
   403: 'Not permitted',
-  503: 'The cluster cannot answer now',
-  504: 'The cluster has not answered in time',
+  503: 'The cluster is unavailable',
+  504: 'The request timed out',
 };
 
 export const query = parameters =>
@@ -22,13 +24,14 @@ export async function request(path, options = { signal: AbortSignal.timeout(READ
     .catch(() => throwNoAnswer(options.method));
   if (response.ok) return response;
   const { status } = response;
-  const { detail = `The answer has the status ${status}.`, missing } = await response.json().catch(() => ({}));
-  const message = missing === 'permission' ? 'Your name has no permission for this. An administrator can grant it.' : detail;
+  const { detail = `The node returned status ${status}.`, missing } = await response.json().catch(() => ({}));
+  const message = missing === 'permission' ? 'You have no permission for this. An administrator can grant it.'
+    : escaped(detail); // It can quote a key.
   throw Object.assign(new Error(message), { status, title: TITLES[status] });
 }
 
 function throwNoAnswer(isChange) {
-  const message = `${location.host} does not answer.${isChange ? ' The outcome is unknown.' : ''}`;
+  const message = `${location.host} is unreachable.${isChange ? ' The outcome is unknown.' : ''}`;
   throw Object.assign(new Error(message), { status: 0, title: 'No connection' });
 }
 

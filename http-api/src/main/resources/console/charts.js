@@ -13,9 +13,9 @@ const ALL_NODES = 'All nodes';
 const LOW_DISK_SHARE = 0.1;
 
 const FIGURES = [
-  { title: 'HTTP requests for keys, per second', valueOf: sample => sample.requestsPerSecond, format: rounded },
+  { title: 'HTTP key requests per second', valueOf: sample => sample.requestsPerSecond, format: rounded },
   {
-    title: 'Their latency, 99th percentile',
+    title: 'Request latency, p99',
     valueOf: sample => sample.p99Millis,
     format: duration,
     ifZero: 'no requests',

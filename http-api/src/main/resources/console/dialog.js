@@ -20,7 +20,7 @@ export function ask(title, verb, work, ...content) {
   const submit = async values => {
     if (isWorking) return;
     isWorking = true;
-    const report = (...progress) => show(status, note('Working… Closing this dialog does not stop the action.'), progress);
+    const report = (...progress) => show(status, note('Working… Closing this dialog does not cancel the action.'), progress);
     report();
     try {
       await work(values, report);

@@ -22,7 +22,7 @@ export function etcd({ parameters, refresh }) {
     if (!summary) return html.section({ class: 'card stack' }, howToTurnOn());
     return [endpointsCard(summary.members), figuresOf(summary), summary.closed ? closedNotice() : await browse()];
   };
-  return async () => [heading('h1', { title: 'etcd', about: 'What clients of etcd, such as Kubernetes, store in this cluster.' }),
+  return async () => [heading('h1', { title: 'etcd', about: 'What etcd clients, such as Kubernetes, store in this cluster.' }),
     await orProblem(read())];
 }
 
@@ -41,12 +41,12 @@ function endpointsCard(members) {
     : html.section({ class: 'card stack' }, howToTurnOn());
 }
 
-const howToTurnOn = () => empty('The port for etcd\'s clients is off',
+const howToTurnOn = () => empty('The etcd port is disabled',
   ['Set ', html.code('flotilla.etcd.port = 2379'), ' on the nodes, and restart them one at a time.'],
   ['For a local cluster, run ', html.code('./flotilla down'), ' and ', html.code('./flotilla up --etcd')]);
 
 const closedNotice = () => notice('warning', html.strong('An import or a restore is in progress'),
-  html.p('No client is served until it ends. If its command has died, repeat it, or run ', html.code('./flotilla etcd give-up')));
+  html.p('No client is served until it finishes. If the command was interrupted, run it again, or run ', html.code('./flotilla etcd give-up')));
 
 const prefixSearch = prefix => form('row search', values => location.hash = link('etcd', values),
   field('Prefix', 'prefix', { value: prefix ?? '', spellcheck: 'false' }), html.button('Show'));
@@ -87,7 +87,7 @@ function keyPanel(id, refresh) {
       facts({
         Version: count(key.version),
         'Created at revision': `${key.createRevision}`,
-        'Changed at revision': `${key.modRevision}`,
+        'Modified at revision': `${key.modRevision}`,
         Lease: key.lease ? marked('key', key.lease) : 'none',
       }),
       view && html.p(html.a({ href: `/v1/${valuePath}`, download: 'value' }, 'Download')));

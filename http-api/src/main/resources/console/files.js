@@ -31,9 +31,9 @@ export function files(screen) {
 
 const figuresOf = status => figures({
   Objects: count(status.objects),
-  'Size of all objects': bytes(status.objectBytes),
-  'Unfinished uploads': count(status.uploads),
-  'Chunks with too few copies': `${count(status.shortChains)} of ${count(status.chunks)}`,
+  'Total size': bytes(status.objectBytes),
+  'Incomplete uploads': count(status.uploads),
+  'Under-replicated chunks': `${count(status.shortChains)} of ${count(status.chunks)}`,
 });
 
 const nodesCard = ({ nodes, chainSize }) =>
@@ -41,7 +41,7 @@ const nodesCard = ({ nodes, chainSize }) =>
     table(NODE_COLUMNS, sortedById(nodes).map(nodeRow)));
 
 function nodeRow({ id, state, full, chunks, report }) {
-  if (!report) return [id, badge('failure', `${state}, no answer`), count(chunks), '–', '–', '–', '–', '–'];
+  if (!report) return [id, badge('failure', `${state}, unreachable`), count(chunks), '–', '–', '–', '–', '–'];
   return [id, badge(state === 'active' && !full ? 'good' : 'warning', full ? `${state}, full` : state), count(chunks),
     bytes(report.storedBytes), bytes(report.freeBytes), count(report.pendingCopies), count(report.damagedBlocks),
     scrubbingOf(report)];
@@ -52,25 +52,25 @@ function scrubbingOf({ checking, chunksToScrub, sinceScrubMillis }) {
   return checking ? 'checking' : `${duration(sinceScrubMillis)} ago`;
 }
 
-/** Returns a function of the status. It finds the objects only on request, because the search reads all names. */
+/** Returns a function of the status. It finds the objects only on request, because the search scans all object metadata. */
 function lossNotice(refresh) {
   let found;
   const find = async () => {
-    found = note('Reading all names…');
+    found = note('Scanning object metadata…');
     refresh();
     found = await request('files/damaged', {}).then(answer => answer.json()).then(damagedList, error => note(error.message));
     refresh();
   };
   return ({ nodes }) => nodes.some(node => node.report?.unreadablePieces > 0) && notice('failure',
-    html.strong('Some bytes have no good copy on any node that answers'), found?.cloneNode(true),
-    html.p(button('Find their objects', find)));
+    html.strong('Some file data has no intact copy on any reachable node'), found?.cloneNode(true),
+    html.p(button('Find affected objects', find)));
 }
 
 const damagedList = ({ objects, more }) => html.div(
   objects.map(({ bucket, key }) => html.p(html.a({ href: objectHref(bucket, key) }, keyText(`s3://${bucket}/${key}`)))),
-  objects.length === 0 && note('They belong to unfinished uploads or to recently deleted objects.'),
-  more && note('More objects may have lost bytes.'));
+  objects.length === 0 && note('The data belongs to incomplete uploads or to recently deleted objects.'),
+  more && note('More objects may be affected.'));
 
-const howToTurnOn = () => html.section({ class: 'card' }, empty('The file store is off on this node',
+const howToTurnOn = () => html.section({ class: 'card' }, empty('The file store is disabled on this node',
   ['Set ', html.code('flotilla.files.enabled = on'), ' on the nodes, and restart them one at a time.'],
   ['For a local cluster, run ', html.code('./flotilla down'), ' and ', html.code('./flotilla up --files')]));

@@ -54,8 +54,11 @@ export function some(names, conjunction = 'and') {
 export const someIds = (ids, conjunction) => some(ids.toSorted(byNumber), conjunction);
 
 /** Shows control characters as escapes. Otherwise two keys could look alike, or one could reverse the text around it. */
-export const visible = key => (key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key)
-  .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character => `\\u{${character.codePointAt(0).toString(16)}}`);
+export const escaped = text =>
+  text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character => `\\u{${character.codePointAt(0).toString(16)}}`);
+
+/** Escapes a key, and truncates a long one. */
+export const visible = key => escaped(key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key);
 
 /** The value as text, or null if a text would hide some of its bytes. */
 export function textOf(value) {

@@ -17,5 +17,5 @@ const item = ({ timeMillis, kind, text, seenBy }) => html.li(
 /** @type {(history?: { events: object[], complete: boolean }) => HTMLElement} */
 export const historyCard = history => card({ title: 'Events', about: 'Recent elections, moves and failures.' },
   history ? html.ol({ class: 'feed history', tabindex: 0, 'aria-label': 'Events' }, history.events.map(item))
-    : empty('The events cannot be read now'),
-  history?.complete === false && note('Until the upgrade is finished, these are the events of this node alone.'));
+    : empty('Events are unavailable'),
+  history?.complete === false && note('Until the upgrade is finished, only this node\'s events are shown.'));

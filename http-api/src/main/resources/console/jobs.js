@@ -4,17 +4,21 @@ import { get, send } from './api.js';
 import { action } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
+import { listFilter } from './filter.js';
 import { bytes, count, duration, some, visible } from './format.js';
 import { badge, empty, facts, heading, keyText, long, marked, numeric, progress, table } from './widgets.js';
 
 const TONES = { succeeded: 'good', failed: 'failure', cancelled: 'quiet' };
 const EXAMPLE = "flotilla mr run wordcount --input 'docs/*.md' --output words";
 
-export function jobs() {
+export function jobs({ refresh }) {
+  const filter = listFilter(({ id, job, state, input, output }) => [id, job, state, ...input, output], refresh);
   return async () => {
     const all = (await get('mapreduce/jobs')).jobs.sort((a, b) => Date.parse(b.submitted) - Date.parse(a.submitted));
-    return [heading('h1', { title: 'Jobs', about: 'MapReduce jobs, the newest first.' }),
-      all.length ? all.map(jobCard) : html.div({ class: 'card' }, empty('No jobs yet', ['Try ', html.code(EXAMPLE)]))];
+    const { field, matches, noMatch } = filter(all);
+    return [heading('h1', { title: 'Jobs', about: 'MapReduce jobs, newest first.' }), field,
+      matches.length > 0 ? matches.map(jobCard)
+        : html.div({ class: 'card' }, noMatch ?? empty('No jobs yet', ['Try ', html.code(EXAMPLE)]))];
   };
 }
 

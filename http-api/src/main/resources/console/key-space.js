@@ -28,7 +28,7 @@ export function keySpace(shards, groups, moves) {
     return [html.div(html.strong(group), html.small({ class: 'quiet' }, summary)),
       html.div({ class: 'lane', role: 'img', 'aria-label': summary }, boxes.get(group)?.map(draw))];
   };
-  const about = 'Keys go from left to right. A shard with more bytes is wider, and it is hatched while it moves.';
+  const about = 'Keys ascend from left to right. Larger shards are wider, and moving shards are hatched.';
   return card({ title: 'Key space', about },
     html.div({ class: 'lanes' }, groups.filter(group => !idle.includes(group)).map(lane)),
     idle.length > 0 && note(`Without shards: ${someIds(idle)}.`));

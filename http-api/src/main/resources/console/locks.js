@@ -52,6 +52,6 @@ async function transactionTable() {
   const row = ({ id, ageMillis, keys, waitingFor }) =>
     [keyText(id), duration(ageMillis), someIds(waitingFor), marked('key', some(keys.map(visible)))];
   return [table(['Transaction', 'Age', 'Waits for', long('Keys')], transactions.map(row),
-    empty('No transaction is undecided')),
-    silentGroups.length > 0 && notice('failure', html.p(`No answer from ${someIds(silentGroups)}.`))];
+    empty('No undecided transactions')),
+    silentGroups.length > 0 && notice('failure', html.p(`No response from ${someIds(silentGroups)}.`))];
 }

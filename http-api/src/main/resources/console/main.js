@@ -75,7 +75,7 @@ function navigate() {
 }
 
 const notPermitted = ({ title }) => notice('quiet', html.h1(title),
-  html.p(`The name ${session.name} has no permission for this screen. An administrator can grant it.`));
+  html.p(`The user ${session.name} has no permission for this screen. An administrator can grant it.`));
 
 function showFrame(title, ...tools) {
   document.title = `${title} · Flotilla`;

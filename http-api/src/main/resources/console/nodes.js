@@ -56,7 +56,7 @@ function nodeCard(node, groups, session, isAlone) {
   const mayResume = RESUMABLE.includes(placement?.state);
   return html.article({ class: classes('node', !isUp(node) && 'dead'), 'aria-label': `Node ${id}` },
     html.div({ class: 'row' }, swatch(node.colour), name,
-      isUp(node) ? badge('good', 'up') : badge('failure', 'does not answer'),
+      isUp(node) ? badge('good', 'up') : badge('failure', 'unreachable'),
       isSpecial && badge('warning', placement.state),
       mayOperate(session) && placement && (mayResume ? resumeButton(node) : !isAlone && drainButton(node))),
     facts({
@@ -68,7 +68,7 @@ function nodeCard(node, groups, session, isAlone) {
     program?.version && note(`Version ${visible(program.version)}`,
       program.uptimeMillis >= 0 && `, up for ${duration(program.uptimeMillis)}`),
     isWitness(id) && note(badge('accent', 'witness'), ' It votes, but stores no keys or values.'),
-    placement?.state === 'lost' && note('The cluster no longer waits for this node. It takes replicas again if it returns.'),
+    placement?.state === 'lost' && note('The cluster no longer waits for this node. It receives replicas again if it returns.'),
     isNeeded && html.p({ class: 'warning' }, `Do not stop: needed by ${someIds(node.neededBy)}`),
     (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
 }
@@ -84,4 +84,4 @@ const drainButton = ({ id, groups }) => action('Drain', id, () =>
     html.p(`The cluster moves ${plural(groups.length, 'replica')} away from ${id}, and places no new ones there.`)));
 
 const resumeButton = ({ id }) => action('Resume', id, () =>
-  ask(`Resume ${id}`, 'Resume', () => send('POST', `nodes/${id}/resume`), html.p(`${id} takes replicas again.`)));
+  ask(`Resume ${id}`, 'Resume', () => send('POST', `nodes/${id}/resume`), html.p(`${id} can receive replicas again.`)));

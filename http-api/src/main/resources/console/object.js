@@ -1,26 +1,30 @@
-// One object of the file store: its beginning, its details, and its deletion.
+// One object of the file store: its preview, metadata, tags and lock, and its deletion.
 
 import { get, query, request, send, unlessMissing } from './api.js';
+import { bucketPath, hasVersions } from './bucket-settings.js';
 import { button } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { bytes, count, dateAndTime, textOf, visible } from './format.js';
+import { bytes, count, dateAndTime, escaped, textOf, visible } from './format.js';
 import { mayWriteFile } from './rights.js';
 import { SHOWN_LENGTH, preview, viewsOf } from './value.js';
-import { card, empty, facts, keyText, long, note, orProblem, table } from './widgets.js';
+import { versionsCard } from './versions.js';
+import { badge, card, empty, facts, keyText, long, marked, note, orProblem, table } from './widgets.js';
 
 const MAX_PICTURE_BYTES = 16 * 2 ** 20;
 /** The first bytes of PNG, JPEG, GIF and WebP. SVG and HTML can contain scripts, so they are shown as text. */
 const PICTURE = /^(\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP)/s;
 
-export const bucketPath = bucket => `files/buckets/${encodeURIComponent(bucket)}`;
-const contentPath = (bucket, { key, etag }, limit) => `${bucketPath(bucket)}/content?${query({ key, etag, limit })}`;
+const contentPath = (bucket, { key, version, etag }, limit) =>
+  `${bucketPath(bucket)}/content?${query({ key, version, etag, limit })}`;
 
-/** Returns null if there is no such object. */
-export const findObject = (bucket, key) => get(`${bucketPath(bucket)}/object?${query({ key })}`).catch(unlessMissing);
+/** Returns null if there is no such object. The default is the current version. */
+export const findObject = (bucket, key, version) =>
+  get(`${bucketPath(bucket)}/object?${query({ key, version })}`).catch(unlessMissing);
 
-/** Returns a function that returns the panel. It fetches the first bytes only after a change. */
-export function objectPanel({ bucket, key }, session, refresh) {
+/** Returns a function of the bucket's settings that returns the panel. It fetches the first bytes only after a change. */
+export function objectPanel(place, session, refresh) {
+  const { bucket, key, version } = place;
   let start;
   let chosenView;
   const viewButton = (view, isShown) => button(view, () => {
@@ -36,18 +40,38 @@ export function objectPanel({ bucket, key }, session, refresh) {
       ? html.img({ class: 'picture', alt: 'The picture', src: `/v1/${contentPath(bucket, object)}` })
       : preview(start, view, object.sizeBytes > start.value.length)];
   };
-  return async () => {
+  const details = async (object, isCurrent, settings) => {
     const title = keyText(`s3://${bucket}/${key}`);
-    const object = await findObject(bucket, key);
-    if (!object) return card({ title }, empty('This object does not exist'));
-    const { sizeBytes, modifiedMillis, pieces, etag, checksums, headers } = object;
-    const rows = Object.entries({ ETag: etag, ...checksums, ...headers }).map(cells => cells.map(keyText));
-    return card({ title }, facts({ Bytes: count(sizeBytes), Modified: dateAndTime(modifiedMillis), Pieces: count(pieces) }),
+    if (!object) return card({ title }, empty(`This ${version ? 'version' : 'object'} does not exist`));
+    const { sizeBytes, modifiedMillis, pieces, etag, checksums, headers, tags } = object;
+    const mayDelete = isCurrent && mayWriteFile(session, bucket, key);
+    return card({ title, tools: !isCurrent && badge('warning', 'old version') },
+      facts({ Bytes: count(sizeBytes), Modified: dateAndTime(modifiedMillis), Pieces: count(pieces) }),
+      settings?.objectLock && lockFacts(object),
       html.div({ class: 'stack' }, await orProblem(content(object))),
-      html.div({ class: 'row' }, mayWriteFile(session, bucket, key) && button('Delete', () => remove(bucket, object)),
+      html.div({ class: 'row' }, mayDelete && button('Delete', () => remove(bucket, object, settings)),
         html.a({ href: `/v1/${contentPath(bucket, object)}`, download: key.split('/').at(-1) || 'object' }, 'Download')),
-      table(['Property', long('Value')], rows));
+      pairs('Property', { ETag: etag, ...checksums, ...headers }), pairs('Tag', tags));
   };
+  return async settings => {
+    const current = await findObject(bucket, key);
+    const shown = version ? await findObject(bucket, key, version) : current;
+    return Promise.all([details(shown, shown?.version === current?.version, settings),
+      hasVersions(settings) && orProblem(versionsCard(place, { settings, current }, session))]);
+  };
+}
+
+const pairs = (title, values) => table([{ title, kind: 'name' }, long('Value')],
+  Object.entries(values).map(cells => cells.map(text => marked('key', escaped(text)))));
+
+const lockFacts = ({ retention, legalHold }) => facts({
+  Retention: retention ? retentionOf(retention) : 'none',
+  'Legal hold': legalHold ? badge('accent', 'on') : 'off',
+});
+
+function retentionOf({ mode, untilMillis }) {
+  const isActive = untilMillis > Date.now();
+  return [badge(isActive ? 'accent' : 'quiet', mode.toLowerCase()), ` ${isActive ? 'until' : 'expired'} ${dateAndTime(untilMillis)}`];
 }
 
 async function readStart(bucket, object) {
@@ -66,8 +90,9 @@ const isPicture = ({ value }, { sizeBytes }) =>
   sizeBytes <= MAX_PICTURE_BYTES && PICTURE.test(String.fromCharCode(...value.subarray(0, 12)));
 
 /** Names the ETag that the user has seen, so that other content stays. */
-function remove(bucket, { key, etag, sizeBytes }) {
+function remove(bucket, { key, etag, sizeBytes }, settings) {
   ask(`Delete ${visible(key)}`, 'Delete the object',
     () => send('DELETE', `${bucketPath(bucket)}/object?${query({ key, etag })}`),
-    note(`Its ${bytes(sizeBytes)} cannot be restored, unless the bucket keeps versions.`));
+    note(settings?.versioning === 'enabled' ? 'This adds a delete marker. You can restore the object from its versions.'
+      : `Versioning is not enabled, so you may not be able to restore its ${bytes(sizeBytes)}.`));
 }

@@ -6,6 +6,7 @@ import { colourAt } from './colours.js';
 import { html } from './dom.js';
 import { count, rounded, sortedById } from './format.js';
 import { historyCard } from './history.js';
+import { icon } from './icons.js';
 import { isUp, nodeCards } from './nodes.js';
 import { replicaGrid, withHealth } from './replicas.js';
 import { readSamples } from './samples.js';
@@ -55,15 +56,19 @@ function optionalReader(path) {
 }
 
 const hoursSince = time => (Date.now() - Date.parse(time)) / HOUR_MILLIS;
-const age = time => hoursSince(time) < 1 ? 'Within the hour' : `${count(Math.floor(hoursSince(time)))} h ago`;
+const age = time => hoursSince(time) < 1 ? '< 1 h ago' : `${count(Math.floor(hoursSince(time)))} h ago`;
 
 /** As with the alert, only a complete backup ends the warning. */
 function lastBackup({ closed, lastBackup: complete, partialBackup: partial }) {
   const time = partial?.time ?? complete;
+  if (closed) return alarm('Restore pending');
+  if (!time) return alarm('None');
   const isLate = !complete || hoursSince(complete) > MAX_BACKUP_HOURS;
-  return closed ? marked('warning', 'Awaits a restore') : !time ? 'None'
-    : [marked(isLate && 'warning', age(time)), partial ? html.small(` lacks ${partial.lacks.join(', ')}`) : ''];
+  const remark = partial ? `lacks ${partial.lacks.join(', ')}` : isLate && 'overdue';
+  return [isLate ? alarm(age(time)) : age(time), remark && html.small(` ${remark}`)];
 }
+
+const alarm = text => marked('alarm warning', icon('alert'), text);
 
 function summary(nodes, groups, backup) {
   const share = (all, isGood, tone) => {

@@ -28,7 +28,7 @@ export function registers({ parameters, session }) {
       orProblem(get('registers').then(all => [acceptorsOf(all), namesOf(all, prefix, name)])),
       name && (mayRead(session, name) ? orProblem(panel(name, session)) : empty('You may not read this register'))]);
     const tools = writable !== undefined && button('New register', () => create(writable), { class: 'primary' });
-    return [heading('h1', { title: 'Registers', about: 'Small values without a leader, apart from the keys.', tools }),
+    return [heading('h1', { title: 'Registers', about: 'Small values with leaderless replication, separate from the key-value store.', tools }),
       html.div({ class: 'columns' }, html.section({ class: 'card stack' }, list),
         value && html.div({ class: 'stack chosen' }, value))];
   };
@@ -44,7 +44,7 @@ function namesOf({ names }, prefix, chosen) {
     [html.a({ href: link('registers', { prefix, name }), 'aria-current': name === chosen && 'true' }, keyText(name))];
   const ifEmpty = prefix ? empty('No registers with this prefix') : empty('No registers yet', ['Try ', html.code(EXAMPLE)]);
   return [prefixSearch('registers', prefix), table(['Name'], found.slice(0, MAX_NAMES).map(row), ifEmpty),
-    found.length > MAX_NAMES && note(`The first ${MAX_NAMES} of ${count(found.length)}. A prefix finds the others.`)];
+    found.length > MAX_NAMES && note(`Showing the first ${MAX_NAMES} of ${count(found.length)}. Search by prefix for the others.`)];
 }
 
 async function panel(name, session) {

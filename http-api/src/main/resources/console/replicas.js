@@ -25,7 +25,7 @@ const MARKS = {
   planned: { tone: 'quiet', picture: 'plus', name: 'being added' },
   lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
   unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
-  dead: { tone: 'failure', picture: 'cross', name: 'no answer' },
+  dead: { tone: 'failure', picture: 'cross', name: 'unreachable' },
 };
 const UP_TO_DATE = ['leader', 'follower', 'learner', 'witness'];
 /** Replicas answer at slightly different times, so a busy group always shows a smaller lag. */
@@ -128,5 +128,5 @@ function showGroup(group, session) {
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
   if (!mayTransfer) return inform(`Group ${group.id}`, details);
   ask(`Group ${group.id}`, 'Transfer', node => send('POST', `groups/${group.id}/leader`, node), details,
-    choice('Transfer the leadership to', 'node', successors), note('Writes pause for a moment.'));
+    choice('Transfer leadership to', 'node', successors), note('Writes pause briefly.'));
 }

@@ -31,9 +31,8 @@ export function rows({ parameters, session }) {
       isWritable && button('Set a cell', () => set(place, row, `${names[0]}:`), { class: 'primary' })];
     return [heading('h1', { title: `Table ${name}`, tools }),
       html.section({ class: 'card' }, facts(Object.fromEntries(names.map(each => [`Family ${each}`, rulesOf(families[each])])))),
-      html.div({ class: row ? 'columns' : 'stack' },
-        html.section({ class: 'card stack' }, prefixSearch('tables', prefix ?? '', { table: name }), list),
-        row && html.div({ class: 'stack chosen' }, cells))];
+      cells, // Above the list, because the list needs the full width for its columns.
+      html.section({ class: 'card stack' }, prefixSearch('tables', prefix ?? '', { table: name }), list)];
   };
 }
 
@@ -68,7 +67,7 @@ const shortened = text => text.length > LISTED_CHARACTERS ? `${text.slice(0, LIS
 
 async function listOf(place, chosen) {
   const { found, cursor } = await readPage(place);
-  const columns = commonColumns(found, chosen ? 1 : LISTED_COLUMNS);
+  const columns = commonColumns(found, LISTED_COLUMNS);
   const othersOf = values => values.size - columns.filter(column => values.has(column)).length;
   const hasOthers = [...found.values()].some(othersOf);
   const line = ([row, values]) => [

@@ -4,6 +4,7 @@ import { get, send } from './api.js';
 import { action, button, choice, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
+import { listFilter } from './filter.js';
 import { byNumber, bytes, count, sortedById } from './format.js';
 import { keySpace, totalBytes } from './key-space.js';
 import {
@@ -20,6 +21,7 @@ const ORDERS = {
 
 export function shards({ refresh }) {
   const view = { order: 'Id', limit: FIRST_SHARDS };
+  const filter = listFilter(({ id, group, start }) => [id, group, start ?? ''], refresh);
   const change = changes => {
     Object.assign(view, changes);
     refresh();
@@ -37,7 +39,7 @@ export function shards({ refresh }) {
         Size: bytes(totalBytes(shards)),
       }),
       keySpace(shards, ids, running), moveList(moves.slice(0, running.length + ENDED_MOVES)),
-      shardList(shards, ids, view, change)];
+      shardList(filter(shards), ids, view, change)];
   };
 }
 
@@ -65,19 +67,19 @@ function moveRow(move) {
     ['copying', 'waiting', 'frozen'].includes(move.phase) && action('Cancel', move.shard, cancel)];
 }
 
-function shardList(shards, groups, { order, limit }, change) {
+function shardList({ field: filterField, matches: shards, noMatch }, groups, { order, limit }, change) {
   const onchange = event => change({ order: event.target.value });
   const tools = choice('Order', 'order', Object.keys(ORDERS), order, { onchange });
-  return card({ title: 'All shards', tools },
+  return card({ title: 'All shards', tools }, filterField,
     table(['Shard', long('First key'), 'Group', numeric('Keys'), numeric('Size'), ACTIONS],
-      ORDERS[order](shards).slice(0, limit).map(shard => shardRow(shard, groups)), empty('No shards yet')),
+      ORDERS[order](shards).slice(0, limit).map(shard => shardRow(shard, groups)), noMatch ?? empty('No shards yet')),
     shards.length > limit
       && html.div(button(`Show all ${count(shards.length)} shards`, () => change({ limit: Infinity }))));
 }
 
 function shardRow(shard, groups) {
   const move = () => ask(`Move ${shard.id}: ${bytes(shard.bytes)} to copy`, 'Move', group => startMove(shard, group),
-    html.p('Its keys pause for a moment. Afterwards it is pinned to the group.'),
+    html.p('Requests for its keys pause briefly. Afterwards the shard is pinned to the group.'),
     choice('To', 'group', groups.filter(id => id !== shard.group)));
   const split = () => ask(`Split ${shard.id}: no data moves`, 'Split',
     ({ at }) => send('POST', `shards/${shard.id}/split`, at ? { at } : {}),
@@ -85,7 +87,7 @@ function shardRow(shard, groups) {
   const isMoving = shard.move != null;
   return [shard.id, shard.start ? keyText(shard.start) : marked('quiet', 'from the beginning'),
     [shard.group, ' ', isMoving ? badge('warning', 'moving') : shard.pinned && badge('quiet', 'pinned')],
-    shard.keys == null ? marked('failure', 'no answer') : count(shard.keys), bytes(shard.bytes),
+    shard.keys == null ? marked('failure', 'unreachable') : count(shard.keys), bytes(shard.bytes),
     !isMoving && [groups.length > 1 && action('Move', shard.id, move), action('Split', shard.id, split)]];
 }
 

@@ -4,6 +4,7 @@ import { get, link, request, unlessMissing } from './api.js';
 import { action, button, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
+import { listFilter } from './filter.js';
 import { mayRead, mayWrite, namedTables } from './rights.js';
 import { rows, rulesOf } from './rows.js';
 import { ACTIONS, badge, empty, heading, long, marked, note, table } from './widgets.js';
@@ -11,15 +12,18 @@ import { ACTIONS, badge, empty, heading, long, marked, note, table } from './wid
 const EXAMPLE = 'flotilla tables create web --family page:versions=3';
 
 export function tables(screen) {
-  const { parameters, session } = screen;
+  const { parameters, session, refresh } = screen;
   if (parameters.get('table')) return rows(screen);
   const mayCreate = mayWrite(session, 'tables/') || namedTables(session).some(name => mayWrite(session, `tables/${name}/`));
-  return async () => [
-    heading('h1', { title: 'Tables', about: 'Rows with column families and versions.',
+  const filter = listFilter(({ name, families }) => [name, ...Object.keys(families)], refresh);
+  return async () => {
+    const list = filter(await readTables(session));
+    return [heading('h1', { title: 'Tables', about: 'Rows with column families and versions.',
       tools: mayCreate && button('New table', create, { class: 'primary' }) }),
-    html.section({ class: 'card' }, table(['Table', long('Families'), ACTIONS],
-      (await readTables(session)).map(each => tableRow(each, session)),
-      empty('No tables yet', ['Try ', html.code(EXAMPLE)])))];
+    html.section({ class: 'card stack' }, list.field,
+      table(['Table', long('Families'), ACTIONS], list.matches.map(each => tableRow(each, session)),
+        list.noMatch ?? empty('No tables yet', ['Try ', html.code(EXAMPLE)])))];
+  };
 }
 
 const find = name => get(`tables/${encodeURIComponent(name)}`).catch(unlessMissing);
@@ -38,16 +42,16 @@ function create() {
   const save = async ({ name, families, versions, maxAge }) => {
     const rules = { versions: Number(versions), ...maxAge && { maxAge } };
     // The request would change the rules of an existing table, and stricter ones delete versions.
-    if (await find(name)) throw new Error(`The table ${name} exists already.`);
+    if (await find(name)) throw new Error(`The table ${name} already exists.`);
     const named = Object.fromEntries(families.split(/[\s,]+/).filter(Boolean).map(family => [family, rules]));
     await request(`tables/${encodeURIComponent(name)}`, { method: 'PUT', body: JSON.stringify({ families: named }),
       headers: { 'Content-Type': 'application/json', 'Flotilla-Revision': 0 } });
     location.hash = link('tables', { table: name });
   };
   ask('New table', 'Create', save,
-    field('Name, of a-z, 0-9, _ and -', 'name', { required: true, pattern: '[a-z0-9_\\-]{1,64}' }),
+    field('Name (a-z, 0-9, _ and -)', 'name', { required: true, pattern: '[a-z0-9_\\-]{1,64}' }),
     field('Families, such as page, stats', 'families', { required: true }),
-    field('Versions that each column keeps', 'versions', { type: 'number', value: 1, min: 1, max: 1000, required: true }),
+    field('Versions to keep per column', 'versions', { type: 'number', value: 1, min: 1, max: 1000, required: true }),
     field('Maximum age of a version, such as 30d (optional)', 'maxAge'),
     note('The command line can give each family its own rules.'));
 }

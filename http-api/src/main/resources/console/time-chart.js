@@ -118,7 +118,7 @@ customElements.define('time-chart', class extends HTMLElement {
     const pointed = this.#plot?.cursor.idx;
     show(this.#legend, legend(lines.map(({ name, colour, values, current }) => {
       const value = pointed == null ? current : values[pointed];
-      const absent = pointed == null ? marked('failure', 'no answer') : html.span('–');
+      const absent = pointed == null ? marked('failure', 'unreachable') : html.span('–');
       return [swatch(colour), html.strong(name),
         value == null ? absent : html.span((value === 0 && ifZero) || format(value))];
     })));

@@ -1,11 +1,12 @@
 // Uploads files into a folder of the file store, part by part.
 
 import { query, request, send } from './api.js';
+import { bucketPath } from './bucket-settings.js';
 import { checkbox, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { bytes, visible } from './format.js';
-import { bucketPath, findObject } from './object.js';
+import { findObject } from './object.js';
 import { keyText, progress } from './widgets.js';
 
 const MAX_ATTEMPTS = 5;
@@ -32,13 +33,13 @@ export function upload(bucket, folder) {
     }
   };
   ask(`Upload to ${visible(bucket)}`, 'Upload', storeAll, chooser, field('Folder', 'folder', { value: folder }),
-    html.div({ class: 'row' }, checkbox('Replace objects that exist', 'replaces')));
+    html.div({ class: 'row' }, checkbox('Overwrite existing objects', 'replaces')));
 }
 
 /** Names all of them, because the user may answer by replacing them. */
 function refuseExisting(existing) {
   if (existing.length === 0) return;
-  throw Object.assign(new Error('Nothing was uploaded, because these objects exist already:'),
+  throw Object.assign(new Error('Nothing was uploaded, because these objects already exist:'),
     { content: html.div(existing.map(({ key }) => html.p(keyText(key)))) });
 }
 

@@ -105,7 +105,7 @@ export function edit(store, name, seen, wantsHex) {
   const save = ({ value }) => store.write(name, seen, bytesOf(value)).catch(async error => {
     if (error.status !== 412) throw error;
     seen = await store.read(name);
-    const message = seen ? 'Somebody else has stored the value below. Save again to replace it.' : store.ifGone;
+    const message = seen ? 'Another client has written the value below. Save again to overwrite it.' : store.ifGone;
     throw Object.assign(new Error(message), { content: seen && preview(seen, viewsOf(seen)[0]) });
   });
   ask(`Edit ${visible(name)}`, 'Save', save,
@@ -114,7 +114,7 @@ export function edit(store, name, seen, wantsHex) {
 
 function setTtl(key, seen) {
   ask(`Set a TTL for ${visible(key)}`, 'Set', ({ ttl }) => write(key, seen, seen.value, ttl),
-    note('If the key has a lease, it leaves that lease.'),
+    note('If the key has a lease, it is detached from that lease.'),
     field('Delete the key after this time, such as 30s or 2h', 'ttl', { required: true }));
 }
 

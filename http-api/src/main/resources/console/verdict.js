@@ -25,24 +25,24 @@ function failover(groups) {
   return isReady ? [`Failover is ready. ${FAILOVER.ready.meaning}`, REGISTERS_AND_WITNESS] : [];
 }
 
-/** This is no button, because the console cannot tell dead nodes from nodes that are only cut off. */
+/** This is no button, because the console cannot tell dead nodes from nodes that are only partitioned. */
 function howToRecover(nodes, groups) {
   const dead = idsOf(nodes.filter(node => !isUp(node)));
   const halved = idsOf(recoverableGroups(groups, dead));
   return halved.length > 0 && [
-    html.p(`Exactly half of the voters of ${someIds(halved)} are gone. If they will not return soon, `,
-      'this command brings back writes, and keeps every acknowledged one:'),
+    html.p(`Exactly half of the voters of ${someIds(halved)} are unreachable. If they will not return soon, `,
+      'this command makes the cluster writable again, and keeps every acknowledged write:'),
     html.p(html.code(`flotilla recover --lost ${dead.join(',')}`)),
-    html.p('Never run it on both halves of a divided cluster. That would make two clusters.')];
+    html.p('Never run it on both halves of a partitioned cluster. That would cause a split brain.')];
 }
 
 /** Returns a tone and the findings, the most important one first. */
 function judge(nodes, groups) {
   if (groups.length === 0) {
-    return ['warning', 'This node has not heard from the cluster yet', 'It may have just started, or be cut off'];
+    return ['warning', 'This node has not heard from the cluster yet', 'It may have just started, or be partitioned'];
   }
   const dead = idsOf(nodes.filter(node => !isUp(node)));
-  const deaths = dead.length > 0 ? [`${someIds(dead)} ${dead.length === 1 ? 'does' : 'do'} not answer`] : [];
+  const deaths = dead.length > 0 ? [`${someIds(dead)} ${dead.length === 1 ? 'is' : 'are'} unreachable`] : [];
   const leaderless = idsOf(groups.filter(group => !group.leader));
   if (leaderless.length > 0) {
     return ['failure', ...deaths, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
@@ -53,9 +53,9 @@ function judge(nodes, groups) {
   const needed = nodes.filter(node => isUp(node) && node.neededBy.length > 0);
   if (needed.length > 0) {
     const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
-    const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose the majority`;
+    const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose quorum`;
     return ['warning', ...deaths, advice];
   }
-  if (dead.length > 0) return ['warning', ...deaths, 'Each group keeps its majority even if one more node fails'];
-  return ['good', 'You can lose any one node', 'All nodes answer, and each group has a leader'];
+  if (dead.length > 0) return ['warning', ...deaths, 'Each group keeps its quorum even if one more node fails'];
+  return ['good', 'You can lose any one node', 'All nodes are up, and each group has a leader'];
 }

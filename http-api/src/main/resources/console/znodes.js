@@ -91,7 +91,7 @@ function znodePanel(path, refresh) {
     return [
       card({ title: [keyText(path), ' ', kindBadge(znode.kind)], tools },
         view ? preview(data, view) : note(znode.hasData ? 'The data is empty.' : 'The data is null.'),
-        znode.ttlMillis && note(`It ends when it has no children, and its data is ${duration(znode.ttlMillis)} old.`),
+        znode.ttlMillis && note(`It expires when it has no children and has not been modified for ${duration(znode.ttlMillis)}.`),
         html.div({ class: 'facts' }, znodeLink(path, 'Link to this znode'),
           view && html.a({ href: `/v1/${dataPath}`, download: 'data' }, 'Download'))),
       statCard(znode), aclCard(znode)];

@@ -21,7 +21,7 @@ export function zookeeper(screen) {
     const [ports, tree] = await Promise.all([get('zookeeper/ports'), orProblem(readTree())]);
     const tools = tree && [viewButton('Tree', !showsSessions, { path: '/' }),
       viewButton('Sessions', showsSessions, { view: 'sessions' })];
-    return [heading('h1', { title: 'ZooKeeper', about: 'What clients of ZooKeeper store in this cluster.', tools }),
+    return [heading('h1', { title: 'ZooKeeper', about: 'What ZooKeeper clients store in this cluster.', tools }),
       connectionCard(ports), tree ?? (ports.connectionString && waitingForTree())];
   };
 }
@@ -41,17 +41,17 @@ function connectionCard({ connectionString, nodes }) {
   const silent = idsOf(node => !node.answered);
   const off = idsOf(node => node.answered && !node.address);
   const local = idsOf(node => LOOPBACK.test(node.address));
-  const warning = silent.length > 0 && html.p({ class: 'warning' }, `No answer from ${someIds(silent)}. `,
-    connectionString ? 'The string may be incomplete.' : 'The port may be on there.');
+  const warning = silent.length > 0 && html.p({ class: 'warning' }, `No response from ${someIds(silent)}. `,
+    connectionString ? 'The string may be incomplete.' : 'The port may be enabled there.');
   if (!connectionString) return html.section({ class: 'card stack' }, howToTurnOn(), warning);
   return card({ title: 'Connection string' }, html.p(marked('key', connectionString)), warning,
-    off.length > 0 && note(`The port is off on ${someIds(off)}.`),
-    local.length > 0 && note(`The port is on loopback on ${someIds(local)}, so other machines cannot reach it.`));
+    off.length > 0 && note(`The port is disabled on ${someIds(off)}.`),
+    local.length > 0 && note(`The port is bound to loopback on ${someIds(local)}, so other machines cannot reach it.`));
 }
 
-const howToTurnOn = () => empty('The port for ZooKeeper\'s clients is off',
+const howToTurnOn = () => empty('The ZooKeeper port is disabled',
   ['Set ', html.code('flotilla.zookeeper.port = 2181'), ' on the nodes, and restart them one at a time.'],
   ['For a local cluster, run ', html.code('./flotilla down'), ' and ', html.code('./flotilla up --zookeeper')]);
 
 const waitingForTree = () => notice('warning', html.strong('The tree does not exist yet'),
-  html.p('A node with the port creates it. Its ', html.code('/readyz'), ' says what it waits for.'));
+  html.p('A node with the port enabled creates it. Its ', html.code('/readyz'), ' says what it waits for.'));

@@ -12,17 +12,31 @@ import java.util.List;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** The part of {@link ConsoleTest} about names, tokens and S3 keys. */
+/** The part of {@link ConsoleTest} about users, tokens and S3 keys. */
 record AccessScreenTour(Browser browser, LocalCluster cluster) {
   void run() throws IOException {
     browser.press("Access");
-    createsAName();
+    createsAUser();
     createsAndRevokesSecrets();
     changesOnlyWhatItHasShown();
+    filtersALongList();
   }
 
-  private void createsAName() {
-    browser.press("New name");
+  private void filtersALongList() throws IOException {
+    assertThat(browser.driver.findElements(By.name("filter"))).isEmpty();
+    for (int number = 10; number < 21; number++) {
+      cluster.expect(200, "PUT", "/v1/access/app" + number, "{'read':['<i>(%d/']}".formatted(number));
+    }
+    browser.filter("<I>(20");
+    Await.until("one user matches", () -> browser.textOf("tbody td:first-child").equals("app20"));
+    browser.check("access-filtered");
+    browser.type("x");
+    browser.awaitText("Nothing matches the filter");
+    browser.check("access-no-match");
+  }
+
+  private void createsAUser() {
+    browser.press("New user");
     browser.type("web", Keys.TAB, "config/", Keys.TAB, Keys.TAB, "sessions/", Keys.ENTER, "s3://photos/", Keys.TAB,
         Keys.TAB, Keys.TAB, Keys.SPACE, Keys.ENTER);
     browser.awaitClosed();
@@ -62,7 +76,7 @@ record AccessScreenTour(Browser browser, LocalCluster cluster) {
     browser.press("Close");
     List.of("read <b>new</b>", "read all keys").forEach(browser::awaitText);
     browser.press("Remove");
-    browser.press("Remove the name");
+    browser.press("Remove the user");
     browser.awaitClosed();
     assertThat(cluster.expect(200, "GET", "/v1/access", "").findValuesAsText("name")).doesNotContain("web");
   }

@@ -98,6 +98,12 @@ public final class Browser implements AutoCloseable {
     Await.until("the dialog closes", () -> driver.findElements(By.tagName("dialog")).isEmpty());
   }
 
+  /** Replaces the text in the filter of a list. */
+  void filter(String text) {
+    awaitText("Filter");
+    driver.findElement(By.name("filter")).sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.BACK_SPACE, text);
+  }
+
   /** Types into whatever has the focus. */
   void type(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();

@@ -13,6 +13,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -104,10 +105,10 @@ class ConsoleTest {
     browser.driver.executeScript(Files.readString(Path.of("src/test/resources/console/large-cluster.js")));
     try {
       browser.press("Overview");
-      browser.awaitText("n7 and n10 do not answer");
+      browser.awaitText("n7 and n10 are unreachable");
       assertThat(browser.textOf(".zones h3, .node .name")).containsSubsequence("a 2 of 4 up n1 n4 n7 n10", "b 4 of 4 up n2 n5 n8 n11");
       assertThat(browser.textOf(".replicas tbody th")).isEqualTo("g1 g2 g3 g4 g5 g6 g7 g8 g9 g10 g11 g12");
-      assertThat(browser.textOf(".replicas tbody tr:nth-child(5) .mark")).isEqualTo("no answer leader 5,000 behind");
+      assertThat(browser.textOf(".replicas tbody tr:nth-child(5) .mark")).isEqualTo("unreachable leader 5,000 behind");
       assertThat(browser.driver.executeScript("return new Set(document.querySelector('time-chart').model.lines.map(line => line.colour)).size"))
           .isEqualTo(12L);
       browser.check("large-overview");
@@ -117,6 +118,10 @@ class ConsoleTest {
       browser.awaitText("s128 key-128");
       assertThat(browser.text()).containsSubsequence("s9 key-9", "s10 key-10", "s100 key-100");
       browser.check("large-shards");
+      browser.filter("KEY-12");
+      browser.awaitText("Filter 10 of 128");
+      assertThat(browser.textOf("main > :last-child td:first-child")).isEqualTo("s12 s120 s121 s122 s123 s124 s125 s126 s127 s128");
+      browser.check("filtered-shards");
     } finally {
       browser.driver.navigate().refresh();
     }
@@ -124,12 +129,22 @@ class ConsoleTest {
 
   @Test
   @Order(0)
-  void theOverviewSaysWhatTheLastBackupLacks() throws IOException {
-    cluster.expect(200, "PUT", "/v1/backup/state", "{'lastBackup':'%s','lacks':['files','etcd']}".formatted(Instant.now()));
+  void theOverviewWarnsOfAMissingLateOrPartialBackup() throws IOException {
     open("overview");
+    browser.awaitText("Last backup None");
+    assertThat(browser.textOf(".figures .alarm")).isEqualTo("None");
+    browser.check("no-backup");
+    cluster.expect(200, "PUT", "/v1/backup/state", "{'lastBackup':'%s'}".formatted(Instant.now().minus(Duration.ofHours(30))));
+    browser.awaitText("overdue");
+    assertThat(browser.textOf(".figures .alarm")).isEqualTo("30 h ago");
+    browser.check("late-backup");
+
+    cluster.expect(200, "PUT", "/v1/backup/state", "{'lastBackup':'%s','lacks':['files','etcd']}".formatted(Instant.now()));
     browser.awaitText("lacks files, etcd");
-    assertThat(browser.textOf(".figures > :last-child .warning")).isEqualTo("Within the hour");
+    assertThat(browser.textOf(".figures > :last-child .warning")).isEqualTo("< 1 h ago");
     browser.check("partial-backup");
+    cluster.expect(200, "PUT", "/v1/backup/state", "{'lastBackup':'%s'}".formatted(Instant.now()));
+    Await.until("a complete backup clears the warning", () -> browser.textOf(".figures .alarm").isEmpty());
   }
 
   @Test
@@ -167,9 +182,9 @@ class ConsoleTest {
       assertThat(browser.text()).doesNotContain("flotilla recover");
       pretend(ids + "dead: ['n1', 'n4', 'n2']", "flotilla recover --lost n1,n2,n4 Never run it on both halves");
       browser.check("six-halved");
-      pretend(ids + "dead: ['n1', 'n4', 'n2', 'n5']", "n1, n2, n4 and n5 do not answer");
+      pretend(ids + "dead: ['n1', 'n4', 'n2', 'n5']", "n1, n2, n4 and n5 are unreachable");
       assertThat(browser.text()).doesNotContain("flotilla recover");
-      pretend(ids + "lost: ['n1', 'n4', 'n2']", "n4 does not answer lost");
+      pretend(ids + "lost: ['n1', 'n4', 'n2']", "n4 unreachable lost");
       browser.awaitText("Writes would stop if the zone c failed now");
       browser.check("six-recovered");
     } finally {
@@ -189,7 +204,7 @@ class ConsoleTest {
     browser.press("Edit");
     cluster.expect(200, "PUT", "/v1/kv/config%2Flimits?lease=keep", "{'orders':12345678901234567890}");
     browser.type(Keys.END, Keys.LEFT, "0", Keys.TAB, Keys.ENTER);
-    browser.awaitText("Somebody else has stored");
+    browser.awaitText("Another client has written");
     assertThat(browser.driver.findElement(By.tagName("dialog")).getText()).contains("\"orders\": 12345678901234567890");
     browser.press("Save");
     browser.awaitText("config/limits version 3");
@@ -250,7 +265,7 @@ class ConsoleTest {
     browser.press("Edit");
     cluster.expect(200, "PUT", path, "west");
     browser.type(Keys.END, "!", Keys.TAB, Keys.ENTER);
-    browser.awaitText("Save again to replace it. west");
+    browser.awaitText("Save again to overwrite it. west");
     browser.press("Save");
     browser.awaitText("Size 12 B <b>east</b>!");
     browser.awaitClosed();
@@ -315,7 +330,7 @@ class ConsoleTest {
   @Order(4)
   void theScreensOfServicesSayHowToTurnThemOn() throws IOException {
     open("files");
-    browser.awaitText("The file store is off on this node Set flotilla.files.enabled = on");
+    browser.awaitText("The file store is disabled on this node Set flotilla.files.enabled = on");
     open("zookeeper");
     browser.awaitText("flotilla.zookeeper.port = 2181");
     browser.check("zookeeper-off");
@@ -340,16 +355,16 @@ class ConsoleTest {
 
   @Test
   @Order(5)
-  void anAdministratorManagesNamesTokensAndS3Keys() throws IOException {
+  void anAdministratorManagesUsersTokensAndS3Keys() throws IOException {
     new AccessScreenTour(browser, cluster).run();
   }
 
   @Test
   @Order(5)
-  void aNameSeesOnlyWhatItMayUse() throws IOException {
+  void aUserSeesOnlyWhatItMayUse() throws IOException {
     cluster.expect(200, "PUT", "/v1/access/shop", "{'read':['config/'],'write':['orders/']}");
     cluster.expect(200, "PUT", "/v1/kv/config%2Fshop", "open");
-    changeName("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asText());
+    changeUser("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asText());
     try {
       assertThat(browser.textOf("nav a")).isEqualTo("Overview Keys Registers Locks Theatre");
       browser.press("Keys");
@@ -358,17 +373,17 @@ class ConsoleTest {
       assertThat(browser.textOf("main button")).doesNotContain("Edit", "Delete");
       browser.check("few-rights");
       Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
-          "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission",
+          "jobs", "Jobs The user shop has no permission", "shards", "Shards The user shop has no permission",
           "registers?name=secret", "You may not read this register",
-          "files", "Files The name shop has no permission",
-          "access", "Access The name shop has no permission",
-          "zookeeper", "ZooKeeper The name shop has no permission").forEach((screen, text) -> {
+          "files", "Files The user shop has no permission",
+          "access", "Access The user shop has no permission",
+          "zookeeper", "ZooKeeper The user shop has no permission").forEach((screen, text) -> {
             open(screen);
             browser.awaitText(text);
             assertThat(browser.text()).doesNotContain("lacks the permission", "Not permitted", "Drain", "transactions");
           });
     } finally {
-      changeName("alice", adminToken);
+      changeUser("alice", adminToken);
     }
   }
 
@@ -390,12 +405,12 @@ class ConsoleTest {
     Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     cluster.kill("n2");
     browser.awaitText("Do not stop n1 or n3");
-    List.of("n2 does not answer", "zone-b 0 of 1 up", "n2 no answer", "leads g1 in term").forEach(browser::awaitText);
-    Await.until("the headline names n2", () -> browser.textOf("h1").equals("n2 does not answer"));
+    List.of("n2 is unreachable", "zone-b 0 of 1 up", "n2 unreachable", "leads g1 in term").forEach(browser::awaitText);
+    Await.until("the headline names n2", () -> browser.textOf("h1").equals("n2 is unreachable"));
     assertThat(cluster.expect(200, "GET", "/v1/cluster", "").at("/nodes/0/neededBy")).isNotEmpty();
     browser.check("overview");
     browser.driver.navigate().refresh();
-    browser.awaitText("n2 no answer");
+    browser.awaitText("n2 unreachable");
     List.of("n2 does not respond, seen by n1 and n3", "has moved from g1 to g2", "n3 has started",
         "Version %s, up for".formatted(BuildInfo.version())).forEach(browser::awaitText);
     assertThat((List<?>) browser.driver.executeScript("return document.querySelector('time-chart').model.lines[1].values"))
@@ -469,7 +484,7 @@ class ConsoleTest {
     browser.awaitText(text);
   }
 
-  private void changeName(String name, String token) {
+  private void changeUser(String name, String token) {
     browser.press(browser.textOf("#top button"));
     browser.awaitText("Log in");
     browser.type(token, Keys.ENTER);

@@ -39,6 +39,9 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
       };""";
 
   void run() throws IOException {
+    browser.press("Files");
+    browser.awaitText("No buckets");
+    browser.check("files-empty");
     fill();
     browser.press("Overview");
     browser.awaitText("files_1");
@@ -159,7 +162,7 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
 
   private void replacesAndDeletesOnlyOnRequest() throws IOException {
     upload(Map.of("page.html", "second", "empty", "second"), false);
-    browser.awaitText("these objects exist already: 2027/empty 2027/page.html");
+    browser.awaitText("these objects already exist: 2027/empty 2027/page.html");
     browser.press("Close");
     browser.awaitClosed();
     browser.driver.executeScript(REFUSE_ONE_PART);

@@ -55,11 +55,12 @@ class ServicesConsoleTest {
         client.close();
       }
       new FilesScreenTour(browser, new FilesCluster(cluster.nodes()), folder).run();
+      new VersionsScreenTour(browser, new FilesCluster(cluster.nodes())).run();
       browser.press("ZooKeeper");
       browser.press("Sessions");
       browser.awaitText("No sessions");
       cluster.nodes().kill("n2");
-      List.of("No answer from n2. The string may be incomplete", "the group zk_1 has not responded").forEach(browser::awaitText);
+      List.of("No response from n2. The string may be incomplete", "the group zk_1 has not responded").forEach(browser::awaitText);
       browser.check("zookeeper-without-majority");
     }
   }

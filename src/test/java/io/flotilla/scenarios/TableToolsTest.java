@@ -179,6 +179,7 @@ class TableToolsTest {
       store.table("zoo").set(STRANGE_ROW, "page:logo", new byte[] {0, -1});
       store.table("zoo").set("k".repeat(300), "stats:hits", "1");
       List.of(STRANGE_ROW, "<img src=x> é", "newer", "00 ff").forEach(browser::awaitText);
+      browser.awaitText("Row page:<i> page:logo stats:hits");
       browser.check("table");
       assertThat(browser.text()).contains("Family page 3 versions");
 
@@ -201,6 +202,13 @@ class TableToolsTest {
       browser.press("Drop the table");
       browser.awaitClosed();
       cluster.expect(404, "GET", "/v1/tables/zoo", "");
+
+      for (int number = 10; number < 21; number++) {
+        store.table("log" + number).create(Family.named("lines" + number));
+      }
+      browser.filter("LINES2");
+      Await.until("one table matches", () -> browser.textOf("tbody td:first-child").equals("log20"));
+      browser.check("tables-filtered");
 
       browser.press("Overview");
       browser.awaitText("n1 is up It has the only copy");

@@ -1,0 +1,52 @@
+// The versions of one object, and the restore of an old one.
+
+import { get, link, query, send } from './api.js';
+import { bucketPath } from './bucket-settings.js';
+import { action } from './controls.js';
+import { ask } from './dialog.js';
+import { html } from './dom.js';
+import { bytes, dateAndTime, visible } from './format.js';
+import { mayWriteFile } from './rights.js';
+import { ACTIONS, badge, card, empty, marked, note, numeric, table } from './widgets.js';
+
+const PAGE_VERSIONS = 20;
+
+/**
+ * @param {object} place the parameters of the screen. `version` is the selected version, and `older` is the page
+ * @param {{ settings: object, current: ?object }} state of the bucket, and of the object unless it is deleted
+ */
+export async function versionsCard(place, { settings, current }, session) {
+  const { bucket, key, older } = place;
+  const page = await get(`${bucketPath(bucket)}/versions?${query({ key, after: older, limit: PAGE_VERSIONS })}`);
+  const isEnabled = settings.versioning === 'enabled';
+  const mayRestore = isEnabled && mayWriteFile(session, bucket, key);
+  const row = listed => [labelOf(listed, place), listed.deleteMarker ? '' : bytes(listed.sizeBytes),
+    mayRestore && !listed.current && !listed.deleteMarker
+      && action('Restore', `version ${listed.version}`, () => restore(place, listed, current))];
+  const pageLink = (text, from) => html.a({ href: link('files', { ...place, older: from }) }, text);
+  return card({ title: 'Versions', about: !isEnabled && 'Versioning is suspended. Enable it to restore a version.' },
+    table(['Version', numeric('Size'), ACTIONS], page.versions.map(row), empty('No versions')),
+    (older || page.next) && html.div({ class: 'facts' },
+      older && pageLink('Newest versions', null), page.next && pageLink('Older versions', page.next)));
+}
+
+function labelOf({ version, modifiedMillis, current, deleteMarker }, place) {
+  const isShown = place.version ? place.version === version : current;
+  const href = link('files', { ...place, version: current ? null : version });
+  const id = marked('key', version);
+  return [
+    html.div({ class: 'row' }, deleteMarker ? id : html.a({ href, 'aria-current': isShown && 'true' }, id),
+      deleteMarker && badge('quiet', 'delete marker'), current && badge('good', 'current')),
+    note(dateAndTime(modifiedMillis))];
+}
+
+/** Sends the ETag that the user has seen, so that the restore fails if other content was written meanwhile. */
+function restore(place, { version, modifiedMillis }, current) {
+  const { bucket, key } = place;
+  const copy = async () => {
+    await send('POST', `${bucketPath(bucket)}/versions?${query({ key, version, etag: current?.etag })}`);
+    location.hash = link('files', { ...place, version: null, older: null });
+  };
+  ask(`Restore ${visible(key)}`, 'Restore the version', copy,
+    note(`A copy of the version from ${dateAndTime(modifiedMillis)} becomes the current version. All existing versions are kept.`));
+}
