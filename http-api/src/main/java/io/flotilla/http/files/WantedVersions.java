@@ -23,8 +23,9 @@ final class WantedVersions {
   static NamespaceReply.FoundVersion find(ObjectStore store, ObjectName name, Optional<VersionId> id) {
     return switch (store.versions().find(new NamespaceQuery.GetVersion(name, id))) {
       case NamespaceReply.FoundVersion found -> found;
-      case NamespaceReply.FoundMarker marker ->
-          throw Refusal.NO_SUCH_KEY.because("version %s of %s is a delete marker", marker.id(), name);
+      case NamespaceReply.FoundMarker marker -> throw id.isEmpty()
+          ? Refusal.NO_SUCH_KEY.because("%s does not exist", name)
+          : Refusal.NO_SUCH_KEY.because("version %s of %s is a delete marker", marker.id(), name);
     };
   }
 }

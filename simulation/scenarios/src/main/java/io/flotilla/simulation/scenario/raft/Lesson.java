@@ -64,7 +64,11 @@ final class Lesson {
   }
 
   void await(String what, BooleanSupplier condition) {
-    LawBroken.require(group.until(condition, LIMIT), "Progress", "not within %s: %s", LIMIT, what);
+    boolean isMet = group.until(condition, LIMIT);
+    if (!isMet) {
+      group.watch().throwIfLawBroken(); // A deferred law is the likely cause.
+    }
+    LawBroken.require(isMet, "Progress", "not within %s: %s", LIMIT, what);
   }
 
   /** Returns in the step in which one of these servers wins, so its first messages have not arrived yet. */
