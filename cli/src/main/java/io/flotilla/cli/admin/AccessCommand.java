@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code flotilla access}: names, permissions and tokens. */
-@Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and changes who may use the REST API and the S3 port.",
+@Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Manages the users of the REST API, etcd's port and the S3 port.",
     footer = {"", "The first administrator, on a node's machine:", "  flotilla access add NAME --admin --token --data DIR [--endpoint URL]"})
 public final class AccessCommand {
   static final class PermissionOptions {
