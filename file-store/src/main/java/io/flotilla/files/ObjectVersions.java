@@ -1,11 +1,13 @@
 package io.flotilla.files;
 
 import io.flotilla.files.namespace.Amendment;
+import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceCommand.VersionDeletion;
 import io.flotilla.files.namespace.NamespaceQuery;
 import io.flotilla.files.namespace.NamespaceReply;
+import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.rules.VersionId;
@@ -60,6 +62,14 @@ public final class ObjectVersions {
             .removals();
     boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
     return areNull ? NamespaceCalls.orBelowItsLevel(ofVersions, ofKeys) : ofVersions.get();
+  }
+
+  /** Adds a copy of the version, with its headers and tags, but without its retention or legal hold. Needs level 4. */
+  public NamespaceReply.Stored restore(ObjectName name, NamespaceReply.FoundVersion old, Condition condition) {
+    ObjectInfo info = old.info();
+    NamespaceCommand.Copy copy = new NamespaceCommand.Copy(name, info.version(), info.etag(), name, info.headers(), condition);
+    return calls.change(new NamespaceCommand.RestoreVersion(copy, old.traits().tags()), "restore " + name + info.version(),
+        NamespaceReply.Stored.class);
   }
 
   /** Without an id, it changes the current version. Returns the id of the changed one. */

@@ -61,6 +61,7 @@ final class Namespace {
       case NamespaceCommand.PutWithTraits with       -> writes.put(with.put(), with.traits(), List.of(), now);
       case NamespaceCommand.Copy copy                -> writes.copy(copy, false, Traits.NONE, now);
       case NamespaceCommand.CopyWithTraits with      -> writes.copy(with.copy(), with.isOfAnyVersion(), with.traits(), now);
+      case NamespaceCommand.RestoreVersion restore   -> writes.restore(restore, now);
       case NamespaceCommand.Amend amend              -> writes.amend(amend, now);
       case NamespaceCommand.Delete(var deletions)    -> writes.delete(deletions, now);
       case NamespaceCommand.DeleteVersions delete    -> writes.delete(delete, now);

@@ -74,6 +74,10 @@ public sealed interface NamespaceCommand {
   @Since(3)
   record CopyWithTraits(Copy copy, boolean isOfAnyVersion, Traits traits) implements NamespaceCommand {}
 
+  /** Copies any version, but only while the target's bucket has versioning enabled. So it destroys no version. */
+  @Since(4)
+  record RestoreVersion(Copy copy, SortedMap<String, String> tags) implements NamespaceCommand {}
+
   /** Without an id, it changes the current version. */
   @Since(3)
   record Amend(ObjectName name, Optional<VersionId> id, Amendment amendment) implements NamespaceCommand {}

@@ -51,6 +51,14 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     return put(new NamespaceCommand.Put(copy.target(), content, copy.headers(), copy.condition()), traits, source.parts(), now);
   }
 
+  NamespaceReply restore(NamespaceCommand.RestoreVersion restore, Moment now) {
+    String bucket = restore.copy().target().bucket();
+    if (!settings.isVersioningEnabled(buckets.folderOf(bucket))) {
+      throw Refusal.BUCKET_STATE.because("bucket %s: versioning must be enabled. Otherwise a restore could destroy a version", bucket);
+    }
+    return copy(restore.copy(), true, Traits.NONE.withTags(restore.tags()), now);
+  }
+
   private StoredVersion anyVersionOf(NamespaceCommand.Copy copy) {
     return versions.withSequence(buckets.folderOf(copy.source().bucket()), copy.source().key(), copy.sourceVersion())
         .map(KeptVersion::version).filter(StoredVersion.class::isInstance).map(StoredVersion.class::cast)

@@ -9,8 +9,6 @@ import java.util.Optional;
 
 /** The bucket settings that the console shows. The policy is left out, because it can contain keys that the caller may not read. */
 record BucketSettingsJson(String versioning, boolean publicRead, boolean objectLock, Optional<RetentionJson> defaultRetention) {
-  static final String ENABLED = "enabled";
-
   record RetentionJson(String mode, int days, int years) {
     static RetentionJson of(DefaultRetention retention) {
       return new RetentionJson(retention.mode().name(), retention.days(), retention.years());
@@ -25,8 +23,8 @@ record BucketSettingsJson(String versioning, boolean publicRead, boolean objectL
         lock.flatMap(BucketSetting.ObjectLock::byDefault).map(RetentionJson::of));
   }
 
-  static String versioningOf(ObjectStore store, String bucket) {
+  private static String versioningOf(ObjectStore store, String bucket) {
     return store.settings().find(bucket, SettingKind.VERSIONING, BucketSetting.Versioning.class)
-        .map(versioning -> versioning.isEnabled() ? ENABLED : "suspended").orElse("off");
+        .map(versioning -> versioning.isEnabled() ? "enabled" : "suspended").orElse("off");
   }
 }

@@ -3,11 +3,10 @@ package io.flotilla.http.files;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
-import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceReply;
-import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.rules.Traits;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -17,11 +16,14 @@ import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Lists and restores object versions, for the console. */
 public final class VersionRoutes {
   private static final int MAX_VERSIONS = 100;
+  /** A retry of the restore would not help. */
+  private static final Set<Refusal> CONFLICTS = Set.of(Refusal.BUCKET_STATE, Refusal.NEEDS_UPGRADE);
 
   private record VersionJson(String version, long sizeBytes, long modifiedMillis, boolean current, boolean deleteMarker) {
     static VersionJson of(NamespaceReply.ListedVersion listed) {
@@ -67,7 +69,6 @@ public final class VersionRoutes {
         hasMore ? Optional.of(shown.getLast().place().toString()) : Optional.empty());
   }
 
-  /** Like S3's CopyObject, it copies the version's headers and tags, but not its retention or legal hold. */
   private CompletionStage<Response> restore(Call call) {
     QueryParameters query = call.query("key", "version", "etag");
     ObjectName name = ObjectNames.writable(call, query);
@@ -75,19 +76,13 @@ public final class VersionRoutes {
         .orElseThrow(() -> Problem.badRequest("query parameter version: must be given").refused());
     Condition condition = ObjectNames.replacementCondition(query);
     return calls.change(store -> {
-      throwUnlessVersioned(store, name.bucket());
       NamespaceReply.FoundVersion old = WantedVersions.find(store, name, Optional.of(id));
-      ObjectInfo info = old.info();
-      NamespaceCommand.Copy copy = new NamespaceCommand.Copy(name, info.version(), info.etag(), name, info.headers(), condition);
-      NamespaceReply.Stored stored = store.copy(copy, true, Traits.NONE.withTags(old.traits().tags()));
-      return new RestoredJson(stored.id().toString(), stored.info().etag());
+      try {
+        NamespaceReply.Stored stored = store.versions().restore(name, old, condition);
+        return new RestoredJson(stored.id().toString(), stored.info().etag());
+      } catch (StoreException refused) {
+        throw CONFLICTS.contains(refused.refusal()) ? Problem.of(Problem.Kind.CONFLICT, refused.getMessage()).refused() : refused;
+      }
     });
-  }
-
-  private static void throwUnlessVersioned(ObjectStore store, String bucket) {
-    if (!BucketSettingsJson.versioningOf(store, bucket).equals(BucketSettingsJson.ENABLED)) {
-      throw Problem.of(Problem.Kind.CONFLICT, ("bucket %s: versioning must be enabled. Otherwise a restore could destroy "
-          + "the current version").formatted(bucket)).refused();
-    }
   }
 }
