@@ -31,6 +31,9 @@ final class GoldenFolder {
   private static final String BACKUP = "backup.gz";
   private static final String REPOSITORY = "backups";
   private static final String REPOSITORY_ZIP = "backups.zip";
+  /** A key, and a repository and a single file that are encrypted with it. */
+  private static final String ENCRYPTED = "encrypted";
+  private static final String ENCRYPTED_ZIP = "encrypted.zip";
   private static final long MAX_BYTES = 500_000;
 
   /** Early snapshots and spills, and a small folder. */
@@ -62,6 +65,7 @@ final class GoldenFolder {
     assertThat(Files.size(Levels.file(level, DATA))).isLessThan(MAX_BYTES);
     Files.write(Levels.file(level, BACKUP), Files.readAllBytes(first.resolve(BACKUP)));
     Zips.pack(first.resolve(REPOSITORY), Levels.file(level, REPOSITORY_ZIP));
+    Zips.pack(first.resolve(ENCRYPTED), Levels.file(level, ENCRYPTED_ZIP));
 
     Path second = Files.createDirectory(scratch.resolve("second"));
     unpack(level, second);
@@ -78,6 +82,9 @@ final class GoldenFolder {
     }
     if (level > 2) {
       Zips.unpack(Levels.file(level, REPOSITORY_ZIP), folder.resolve(REPOSITORY));
+    }
+    if (level > 3) {
+      Zips.unpack(Levels.file(level, ENCRYPTED_ZIP), folder.resolve(ENCRYPTED));
     }
   }
 
@@ -105,6 +112,7 @@ final class GoldenFolder {
       backup(node, folder, "create " + BACKUP + " --without files");
       backup(node, folder, "create " + REPOSITORY + "/ --with-secrets");
       backup(node, folder, "restore " + REPOSITORY + " --bucket late-versions --as loaded");
+      createEncryptedBackups(node, folder);
       List<Exchange> unfinished = Exchange.parseAll(script("3-unfinished"));
       Debugger debugger = new Debugger(port);
       debugger.holdThread("io.flotilla.mapreduce.engine.MapTask", "run", () -> player.begin(unfinished.get(0)));
@@ -146,6 +154,14 @@ final class GoldenFolder {
     succeed(player, """
         {"request":"PUT /v1/registers/filler","body":"x"}
         """.repeat(RegisterLimits.STANDARD.snapshotAfter() / 2 + 200));
+  }
+
+  /** The last backup is partial, so the cluster also records what it lacks. */
+  private static void createEncryptedBackups(SingleNode node, Path folder) throws IOException, InterruptedException {
+    Path key = Files.createDirectory(folder.resolve(ENCRYPTED)).resolve("key");
+    assertThat(Cli.run(folder, "backup", "key", key.toString()).status()).isZero();
+    backup(node, folder, "create %1$s/%2$s/ --key-file %1$s/key".formatted(ENCRYPTED, REPOSITORY));
+    backup(node, folder, "create %1$s/%2$s --key-file %1$s/key --without files".formatted(ENCRYPTED, BACKUP));
   }
 
   private static void backup(SingleNode node, Path folder, String arguments) throws IOException, InterruptedException {

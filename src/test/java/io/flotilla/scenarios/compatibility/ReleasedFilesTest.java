@@ -23,7 +23,10 @@ class ReleasedFilesTest {
       "2, commands.txt, c89fadb675de1ca9",
       "3, formats.txt, 5c67e0200858b311",
       "3, api.txt, c4d9a94133e1c723",
-      "3, commands.txt, 3c2b6c3a8170da26"})
+      "3, commands.txt, 3c2b6c3a8170da26",
+      "4, formats.txt, 5118ec83eb591466",
+      "4, api.txt, 1340c192c32cee4f",
+      "4, commands.txt, 73a471e746774fb0"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -53,7 +56,16 @@ class ReleasedFilesTest {
       "3, data.zip, 2a38744aaae0b79d",
       "3, examples.zip, 9acff98d459ca218",
       "3, exchanges.jsonl, a7a8a09f7ef1a93a",
-      "3, machine.zip, 4c28a67bdff43a54"})
+      "3, machine.zip, 4c28a67bdff43a54",
+      "4, application.conf, 88f33c8e4ce07cf7",
+      "4, backup.gz, 73cc6a7caa7e60b8",
+      "4, backups.zip, ed74f5318536c628",
+      "4, data-answers.jsonl, 34095a058a664b68",
+      "4, data.zip, b753ec415d7fde48",
+      "4, encrypted.zip, c6c07ad7ec558ba8",
+      "4, examples.zip, 02ecbec87e3430d9",
+      "4, exchanges.jsonl, 8c8b71942bbba0c4",
+      "4, machine.zip, 4bde767aad85a523"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))
