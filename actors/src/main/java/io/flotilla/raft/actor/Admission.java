@@ -6,9 +6,9 @@ import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.machine.CommandCheck;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +20,7 @@ final class Admission {
   private final NodeBudget.Share budget;
 
   /** The members of the group whose disks have no room for more data, as far as this replica knows. */
-  private final Set<PeerId> full = new HashSet<>();
+  private final Set<PeerId> full = ConcurrentHashMap.newKeySet();
   private CommandCheck check = CommandCheck.NONE;
 
   Admission(ReplicaSpec replica, NodeBudget.Share budget) {
@@ -36,6 +36,11 @@ final class Admission {
   /** Called for each message from a member. Each message says whether the member's disk has room. */
   void onHeard(PeerId member, boolean hasRoom) {
     boolean _ = hasRoom ? full.remove(member) : full.add(member);
+  }
+
+  /** Whether this leader's disk is full, or a follower's was when it last answered. Only this method is thread-safe. */
+  boolean knowsFullDisk(Role.Leader leader) {
+    return !replica.hasRoom().getAsBoolean() || (!full.isEmpty() && leader.followers().keySet().stream().anyMatch(full::contains));
   }
 
   /**
@@ -90,7 +95,7 @@ final class Admission {
    */
   private boolean forbidGrowth(RaftState state, Role.Leader leader) {
     long oldest = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
-    return !full.isEmpty() && !state.hasQuorum(member -> !full.contains(member)
+    return knowsFullDisk(leader) && !state.hasQuorum(member -> !full.contains(member)
         && !(member.isWitness() && full.contains(state.self()))
         && (member.equals(state.self()) || leader.followers().get(member).lastHeardNanos() >= oldest));
   }

@@ -82,8 +82,8 @@ public final class Pulses {
     Map<String, List<Beat>> byNode = new TreeMap<>();
     echoes.keySet().forEach(node -> byNode.put(node, new ArrayList<>()));
     replicas.forEach((groupId, replica) -> replica.restingLeader().ifPresent(state -> {
-      // Only heartbeats repeat a lost confirmation round. And with a full disk, a leader accepts writes only after recent answers to heartbeats.
-      if (state.role() instanceof Role.Leader leader && leader.reads().inRound().isEmpty() && replica.hasRoom()) {
+      // Only heartbeats repeat a lost confirmation round. And once any disk is full, a leader accepts writes only after recent answers to heartbeats.
+      if (state.role() instanceof Role.Leader leader && leader.reads().inRound().isEmpty() && !replica.knowsFullDisk(leader)) {
         Beat beat = new Beat(groupId, state.currentTerm(), state.commitIndex());
         leader.followers().keySet().forEach(follower -> byNode.computeIfAbsent(follower.node(), _ -> new ArrayList<>()).add(beat));
       } else {

@@ -37,6 +37,7 @@ final class Quiescence {
 
   private final ReplicaSpec replica;
   private final ActorRef<RaftPeer.Command> peer;
+  private final Admission admission;
   private final RaftSettings settings;
   /** By node, when a pulse last showed that its replica agrees with this one. */
   private final Map<String, Long> agreedNanos = new ConcurrentHashMap<>();
@@ -45,9 +46,10 @@ final class Quiescence {
   private int idleHeartbeats;
   private boolean hasAlarm;
 
-  Quiescence(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer) {
+  Quiescence(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer, Admission admission) {
     this.replica = replica;
     this.peer = peer;
+    this.admission = admission;
     this.settings = replica.settings().raft();
   }
 
@@ -157,12 +159,13 @@ final class Quiescence {
 
   /** Whether a heartbeat from this node would change nothing. If the disk is full, the leader must learn that from the answer to a heartbeat. */
   boolean agrees(String leaderNode, Pulses.Beat beat) {
-    return hasRoom() && latest.filter(state -> state.currentTerm() == beat.term() && state.commitIndex() == beat.commitIndex()
-        && state.leaderId().filter(leader -> leader.node().equals(leaderNode)).isPresent()).isPresent();
+    return replica.hasRoom().getAsBoolean()
+        && latest.filter(state -> state.currentTerm() == beat.term() && state.commitIndex() == beat.commitIndex()
+            && state.leaderId().filter(leader -> leader.node().equals(leaderNode)).isPresent()).isPresent();
   }
 
-  boolean hasRoom() {
-    return replica.hasRoom().getAsBoolean();
+  boolean knowsFullDisk(Role.Leader leader) {
+    return admission.knowsFullDisk(leader);
   }
 
   void onAgreed(String node) {

@@ -146,7 +146,7 @@ public final class RaftPeer {
     this.pushBack = new PushBack(budget);
     this.snapshots = new SnapshotTransfers(context, timers, replica, log);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
-    this.quiescence = new Quiescence(replica, context.getSelf());
+    this.quiescence = new Quiescence(replica, context.getSelf(), admission);
     replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), quiescence));
   }
 

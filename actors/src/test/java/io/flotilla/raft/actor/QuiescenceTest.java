@@ -107,6 +107,6 @@ class QuiescenceTest {
     ReplicaSpec replica = new ReplicaSpec("g1", SELF, VOTERS, SETTINGS, AppendMachine::new, false, _ -> { }, InMemoryJournal.archive(),
         InMemorySnapshotStore.archive(), TemporarySpool.create(), Optional.empty(), () -> true, new NodeBudget(SETTINGS),
         Optional.of(new Pulses("n1", (_, _) -> { })), clock, new SplittableRandom(1), RaftAlgorithm.CORE);
-    return new Quiescence(replica, null);
+    return new Quiescence(replica, null, new Admission(replica, null));
   }
 }

@@ -4,8 +4,10 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.codec.Level;
+import io.flotilla.kv.KvReply;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.Node;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,7 +22,8 @@ public final class RestScenarios {
     return List.of(
         of("ID1", "IdleGroupsRest", RestScenarios::rest),
         of("ID2", "RestingLeadersAreCutOff", RestScenarios::cutOff),
-        of("ID3", "FollowerOfRestingLeaderReturns", RestScenarios::followerReturns));
+        of("ID3", "FollowerOfRestingLeaderReturns", RestScenarios::followerReturns),
+        of("ID4", "FollowerOfRestingLeaderIsFull", RestScenarios::followerIsFull));
   }
 
   private static Scenario of(String id, String title, Consumer<ShardStory> play) {
@@ -74,6 +77,30 @@ public final class RestScenarios {
     ClusterAdmin.GroupView group = groups(story, "n1").getFirst();
     require(group.term() == term, "Rest", "a healthy leader was deposed: %s", group);
     require(group.replicas().stream().map(ClusterAdmin.ReplicaView::lastApplied).distinct().count() == 1, "Progress", "a replica stays behind: %s", group);
+  }
+
+  /** The follower's disk is freed several times. In the end, the follower dies while it is full. */
+  private static void followerIsFull(ShardStory story) {
+    Node follower = story.world().node(story.cluster().leader("g1").orElseThrow().equals("n1") ? "n2" : "n1");
+    for (int round = 0; round < 5; round++) {
+      fill(story, follower);
+      follower.disk().become(DiskConditions.FAST);
+      expectWriteAfterRest(story);
+    }
+    fill(story, follower);
+    follower.crash();
+    expectWriteAfterRest(story);
+  }
+
+  private static void fill(ShardStory story, Node node) {
+    node.disk().become(DiskConditions.FAST.with(DiskConditions.Space.LITTLE));
+    story.advance(500 + story.world().random().nextInt(500));
+  }
+
+  private static void expectWriteAfterRest(ShardStory story) {
+    story.advance(2000);
+    KvReply reply = story.world().kernel().await(story.cluster().client("n4").put("first", new byte[1]));
+    require(reply instanceof KvReply.Written, "Full disks", "a majority has room, but a write gets %s", reply);
   }
 
   private static List<ClusterAdmin.GroupView> groups(ShardStory story, String node) {
