@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-benchmarks-mapreduce-peers</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <name>Flotilla benchmarks: MapReduce peers</name>
 
   <properties>
