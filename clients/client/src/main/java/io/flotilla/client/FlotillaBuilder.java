@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
@@ -23,7 +25,7 @@ public final class FlotillaBuilder {
   private static final int MAX_PORT = 65_535;
 
   private final List<URI> urls;
-  private Optional<String> token = Optional.empty();
+  private Supplier<Optional<String>> token = Optional::empty;
   private Optional<SSLContext> tls = Optional.empty();
   private Duration timeout = MAX_TIMEOUT;
 
@@ -50,12 +52,30 @@ public final class FlotillaBuilder {
 
   /** The access token, as {@code flotilla access token} prints it. Blanks and line breaks around it are ignored. */
   public FlotillaBuilder token(String text) {
+    String checked = checkedToken(text);
+    return tokenSupplier(() -> checked);
+  }
+
+  /**
+   * Instead of {@link #token}, for a token that is rotated. {@link #connect} and {@link #build} call the supplier, and pass
+   * its exception on. Whenever a node refuses the token, one of the client's threads calls the supplier again, and the
+   * refused requests are repeated with the new token. So locks and watches survive if the supplier has the new token before
+   * the old one ends. The supplier may block, and a client never calls it concurrently.
+   *
+   * <p>All tokens must belong to the same user, because the store recognises a repeated write only from the same user.
+   */
+  public FlotillaBuilder tokenSupplier(Supplier<String> supplier) {
+    Objects.requireNonNull(supplier);
+    token = () -> Optional.of(checkedToken(Objects.requireNonNull(supplier.get(), "the supplier has returned no token")));
+    return this;
+  }
+
+  private static String checkedToken(String text) {
     String stripped = text.replace("\uFEFF", "").strip();
     if (!TOKEN.matcher(stripped).matches()) {
       throw new IllegalArgumentException("the token must be one word of ASCII characters");
     }
-    token = Optional.of(stripped);
-    return this;
+    return stripped;
   }
 
   /** Trusts only the authorities in this file, in the format PEM or DER. The default is the JVM's trust store. */

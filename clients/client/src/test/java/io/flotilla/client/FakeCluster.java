@@ -66,6 +66,10 @@ final class FakeCluster implements AfterEachCallback {
     return "http://127.0.0.1:" + bound.getLocalPort();
   }
 
+  void refuseAt(InetSocketAddress address) throws IOException {
+    closeLater(new Socket()).bind(address);
+  }
+
   /** The kernel accepts the connection, but the handshake of TLS never ends. */
   String stalledUrl() throws IOException {
     ServerSocket listener = closeLater(new ServerSocket());

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -100,8 +101,12 @@ final class FakeNode implements AutoCloseable {
   private final Script script;
 
   FakeNode(ServerSocketFactory sockets, Script script) {
+    this(sockets, new InetSocketAddress(LOOPBACK, 0), script);
+  }
+
+  FakeNode(ServerSocketFactory sockets, InetSocketAddress address, Script script) {
     try {
-      this.listener = sockets.createServerSocket(0, 1024, LOOPBACK);
+      this.listener = sockets.createServerSocket(address.getPort(), 1024, address.getAddress());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -122,7 +127,16 @@ final class FakeNode implements AutoCloseable {
   }
 
   String url() {
-    return (listener instanceof SSLServerSocket ? "https" : "http") + "://127.0.0.1:" + listener.getLocalPort();
+    return urlWith("127.0.0.1");
+  }
+
+  String urlWith(String host) {
+    return (listener instanceof SSLServerSocket ? "https" : "http") + "://" + host + ":" + listener.getLocalPort();
+  }
+
+  /** The same port at the first of {@link TwoAddresses}. */
+  InetSocketAddress otherAddress() {
+    return new InetSocketAddress(TwoAddresses.first(), listener.getLocalPort());
   }
 
   int openConnections() {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.flotilla.client.FakeCluster.Way;
 import io.flotilla.client.NotAppliedException.Reason;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -42,7 +43,7 @@ class TrustTest {
   static void makeCertificate() throws Exception {
     Path file = folder.resolve("node.p12");
     Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-        "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node", "-ext", "san=ip:127.0.0.1",
+        "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node", "-ext", "san=ip:127.0.0.1,dns:node.test",
         "-keystore", file.toString(), "-storepass", PASSWORD).redirectErrorStream(true).start();
     String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
     assertThat(keytool.waitFor()).as(output).isZero();
@@ -90,6 +91,24 @@ class TrustTest {
     for (Path file : List.of(folder, folder.resolve("absent"))) {
       assertThatIllegalArgumentException().isThrownBy(() -> Trust.of(file)).withMessageStartingWith(file + ": cannot be read");
     }
+  }
+
+  @Test
+  void atTheSecondAddressTheCertificateMustStillHaveTheNameOfTheUrl() throws IOException {
+    FakeNode second = node(FakeNode.SUCCEEDS);
+    cluster.refuseAt(second.otherAddress());
+
+    assertNotApplied(failureOf(Way.LINE.put(trusting(der, second.urlWith("other.test")))), Reason.UNTRUSTED);
+    assertThat(second.requests).isEmpty();
+    assertThat(trusting(der, second.urlWith("node.test")).put("k", "v").revision()).isEqualTo(7);
+  }
+
+  @Test
+  void anAddressThatNeverEndsTheHandshakeIsSkipped() throws IOException {
+    FakeNode second = node(FakeNode.SUCCEEDS);
+    cluster.closeLater(new ServerSocket()).bind(second.otherAddress());
+
+    assertThat(trusting(der, second.urlWith("node.test")).put("k", "v").revision()).isEqualTo(7);
   }
 
   @Test

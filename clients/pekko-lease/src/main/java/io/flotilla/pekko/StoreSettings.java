@@ -37,16 +37,22 @@ record StoreSettings(List<String> urls, String token, String tokenFile, String c
   Flotilla newClient() {
     FlotillaBuilder builder = builder();
     if (!tokenFile.isEmpty()) {
-      try (InputStream input = Files.newInputStream(Path.of(tokenFile))) {
-        builder.token(new String(input.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8));
-      } catch (IOException | IllegalArgumentException e) {
-        throw new IllegalArgumentException("token-file = " + tokenFile + ": cannot be used: " + e, e);
-      }
+      builder.tokenSupplier(this::readToken);
     }
     if (!caFile.isEmpty()) {
       builder.trust(Path.of(caFile));
     }
     return builder.build();
+  }
+
+  private String readToken() {
+    try (InputStream input = Files.newInputStream(Path.of(tokenFile))) {
+      String text = new String(input.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8);
+      builder().token(text); // Checks the text here, so that the error names the file.
+      return text;
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalArgumentException("token-file = " + tokenFile + ": cannot be used: " + e, e);
+    }
   }
 
   /** Leaves out the token. */

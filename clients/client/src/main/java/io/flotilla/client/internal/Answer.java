@@ -41,9 +41,24 @@ public record Answer(int status, JsonObject body) {
     return status >= 200 && status < 300;
   }
 
-  /** Whether a node says that it has not applied this copy of the request. A proxy's status proves nothing. */
+  /** Whether this is a node's own error. A proxy's error page has no outcome. */
+  boolean isProblem() {
+    return body.has("outcome");
+  }
+
+  /** Whether a proxy has refused the body, the target or the headers for their size. No node has the whole request then. */
+  boolean isTooLargeForProxy() {
+    return (status == 413 || status == 414 || status == 431) && !isProblem();
+  }
+
+  /** After many wrong tokens, a node responds with 429 instead of 401. */
+  boolean refusesToken() {
+    return status == 401 || (status == 429 && isProblem());
+  }
+
+  /** Whether this copy of the request was certainly not applied. A proxy's other statuses prove nothing. */
   boolean isRefusal() {
-    return status >= 400 && text("outcome").equals("not-applied");
+    return status >= 400 && (text("outcome").equals("not-applied") || isTooLargeForProxy());
   }
 
   /** Whether the node lacks the route. Such a 404 says nothing about a key or a lease. */
@@ -60,7 +75,12 @@ public record Answer(int status, JsonObject body) {
   /** The status and the node's explanation, for people. */
   String describe() {
     String detail = text("detail");
-    return detail.isEmpty() ? "status " + status + " without an explanation" : detail;
+    if (!detail.isEmpty()) {
+      return detail;
+    } else if (isTooLargeForProxy()) {
+      return "status " + status + ": the request is too large for a proxy in front of the node";
+    }
+    return "status " + status + (isProblem() ? " without an explanation" : ", not from Flotilla but probably from a proxy");
   }
 
   private String text(String name) {

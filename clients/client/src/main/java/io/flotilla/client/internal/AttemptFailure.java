@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  * What an attempt without a result proves.
  *
  * @param reachedNode whether the URL leads to a node of Flotilla
+ * @param rulesOutUrl whether a repetition is useless at this URL, though it may succeed at another
  */
-record AttemptFailure(Failure failure, boolean reachedNode) {
+record AttemptFailure(Failure failure, boolean reachedNode, boolean rulesOutUrl) {
   private static final int MAX_CAUSES = 10;
 
   static AttemptFailure of(Endpoint endpoint, Answer answer) {
@@ -24,12 +25,14 @@ record AttemptFailure(Failure failure, boolean reachedNode) {
     Failure failure = isDenial || isSuperseded || (answer.isRefusal() && !isPassing)
         ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
         : Failure.of(Kind.UNAVAILABLE, endpoint + " responds: " + answer.describe());
-    return new AttemptFailure(failure, answer.body().has("outcome"));
+    boolean isRefusedByProxy = answer.isTooLargeForProxy() || (status == 400 && !answer.isProblem());
+    return new AttemptFailure(failure, answer.isProblem(), isRefusedByProxy);
   }
 
   static AttemptFailure of(Endpoint endpoint, Throwable error) {
     Kind kind = hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
-    return new AttemptFailure(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)), false);
+    Failure failure = new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error));
+    return new AttemptFailure(failure, false, kind == Kind.UNTRUSTED);
   }
 
   private static String describe(Throwable error) {
@@ -48,9 +51,20 @@ record AttemptFailure(Failure failure, boolean reachedNode) {
     return Stream.iterate(error, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES).anyMatch(type::isInstance);
   }
 
+  /** The same refusal, when the next attempt has another token. */
+  AttemptFailure asPassing() {
+    return new AttemptFailure(Failure.of(Kind.UNAVAILABLE, failure.message()), true, false);
+  }
+
+  /** The same refusal, when the supplier of tokens has thrown this. */
+  AttemptFailure withoutNewToken(Throwable thrown) {
+    String message = failure.message() + "; cannot get a new token: " + thrown;
+    return new AttemptFailure(failure.with(failure.kind(), message), reachedNode, rulesOutUrl);
+  }
+
   /** Whether every node would give the same answer. */
   boolean isFinal() {
-    return failure.kind() == Kind.REFUSED;
+    return failure.kind() == Kind.REFUSED && !rulesOutUrl;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +20,8 @@ final class Call<T> implements Attempt.Listener {
   private static final Backoff BETWEEN_ROUNDS = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
   /** A node cannot answer before it has the body. Otherwise copies of a large one would compete for a slow link. */
   private static final int SLOW_BYTES_PER_SECOND = 128 * 1024;
+  /** Otherwise a supplier that makes a new token each time would keep a refused call going. */
+  private static final int MAX_TOKENS = 3;
 
   private final Transport transport;
   private final Request<T> request;
@@ -29,6 +32,11 @@ final class Call<T> implements Attempt.Listener {
   private final Set<Endpoint> hopeless = new HashSet<>();
   private Optional<Sessions.Stamp> stamp;
   private Optional<Attempt> latest = Optional.empty();
+  /** The turn of the host's addresses in which the latest attempt began. */
+  private long turn;
+  /** The client's token when the latest attempt began. */
+  private Optional<String> token = Optional.empty();
+  private final Set<Optional<String>> refusedTokens = new HashSet<>();
   private Failure lastFailure = Failure.of(Kind.UNAVAILABLE, "it has waited behind other calls of this client");
   private Tasks.Timer timer = Tasks.Timer.NONE;
   private long silenceNanos;
@@ -78,6 +86,8 @@ final class Call<T> implements Attempt.Listener {
       attempt = new Attempt(request, stamp, endpoint, this);
       open.add(attempt);
       latest = Optional.of(attempt);
+      turn = endpoint.connections().addresses().turn();
+      token = transport.tokens().current();
       long generation = transport.generation();
       setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt, generation));
     }
@@ -95,6 +105,7 @@ final class Call<T> implements Attempt.Listener {
         return;
       }
       silenceNanos *= 2;
+      attempt.endpoint().connections().leaveAddress(turn);
       if (failures == 0) {
         lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not respond");
       }
@@ -117,6 +128,10 @@ final class Call<T> implements Attempt.Listener {
 
   @Override
   public void onAnswer(Attempt attempt, Answer answer) {
+    if (answer.refusesToken()) {
+      onTokenRefused(attempt, AttemptFailure.of(attempt.endpoint(), answer));
+      return;
+    }
     boolean isExpected = answer.isRefusal() && answer.status() == request.expectedRefusal && !answer.lacksRoute()
         && (request.expectsNoTable || !answer.lacksTable());
     if (!answer.isSuccess() && !isExpected) {
@@ -136,6 +151,19 @@ final class Call<T> implements Attempt.Listener {
     }
   }
 
+  /** The call continues if there is a new token. Only the latest attempt decides, because it may already carry that token. */
+  private void onTokenRefused(Attempt attempt, AttemptFailure refusal) {
+    CompletionStage<Boolean> continues;
+    synchronized (this) {
+      refusedTokens.add(token);
+      boolean asks = isLatest(attempt) && refusedTokens.size() < MAX_TOKENS;
+      continues = asks ? transport.tokens().maybeReplace(token) : CompletableFuture.completedFuture(!isLatest(attempt));
+    }
+    continues.thenApply(isSo -> isSo ? refusal.asPassing() : refusal)
+        .exceptionally(wrapped -> refusal.withoutNewToken(wrapped.getCause()))
+        .thenAccept(failed -> onAttemptFailure(attempt, failed));
+  }
+
   @Override
   public void onError(Attempt attempt, Throwable error) {
     onAttemptFailure(attempt, AttemptFailure.of(attempt.endpoint(), error));
@@ -147,7 +175,7 @@ final class Call<T> implements Attempt.Listener {
       open.remove(attempt);
       hasLostCopy |= attempt.mayBeApplied();
       lastFailure = failed.failure();
-      if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !failed.reachedNode())) {
+      if (failed.rulesOutUrl() || (request.triesEachUrlOnce && !failed.reachedNode())) {
         hopeless.add(attempt.endpoint());
       }
       givesUp = failed.isFinal() || (hasLostCopy && !request.isRepeatable) || hopeless.size() == transport.endpoints().count();
@@ -164,6 +192,7 @@ final class Call<T> implements Attempt.Listener {
     LOG.log(System.Logger.Level.DEBUG, () -> Text.printable(request.subject + ": " + lastFailure.message()));
     int rounds = ++failures / transport.endpoints().count();
     boolean endsRound = failures % transport.endpoints().count() == 0;
+    failed.endpoint().connections().leaveAddress(turn);
     Endpoint next = transport.endpoints().after(failed.endpoint());
     setTimer(endsRound ? BETWEEN_ROUNDS.nanosAfter(rounds - 1) : 0, () -> send(next, Optional.of(failed)));
   }

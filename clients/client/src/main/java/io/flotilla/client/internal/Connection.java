@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -31,13 +32,15 @@ final class Connection {
   private static final Pattern HOST_NAME = Pattern.compile("[^:]*[A-Za-z][^:]*");
 
   private final Connections pool;
-  /** A proxy of the JVM would get the token, although the user has not named that host. */
-  private final Socket plain = new Socket(Proxy.NO_PROXY);
+  private volatile Socket plain = newSocket();
   /** The same as {@code plain}, or TLS on top of it. */
   private volatile Socket socket = plain;
   /** Only the pool sets it, while it holds its lock. */
   volatile Optional<Exchange> exchange = Optional.empty();
+  /** The turn of its address. */
+  volatile long turn;
   private volatile boolean isWriting;
+  private volatile boolean isClosed;
 
   Connection(Connections pool) {
     this.pool = pool;
@@ -48,9 +51,11 @@ final class Connection {
     Throwable end = new EOFException("the connection was closed without a response");
     try {
       first.whenAborted(this::close);
-      connect(pool.url());
-      send(first);
-      receiveAll(new ResponseReader(new PatientInput(socket.getInputStream())));
+      pool.addresses().connect(this::connectUnlessClosed);
+      if (!isClosed) {
+        send(first);
+        receiveAll(new ResponseReader(new PatientInput(socket.getInputStream())));
+      }
     } catch (IOException | RuntimeException e) {
       end = e;
     } finally {
@@ -62,11 +67,31 @@ final class Connection {
     }
   }
 
-  private void connect(URI url) throws IOException {
+  /** A proxy of the JVM would get the token, although the user has not named that host. */
+  private static Socket newSocket() {
+    return new Socket(Proxy.NO_PROXY);
+  }
+
+  private void connectUnlessClosed(InetAddress address, long itsTurn) throws IOException {
+    turn = itsTurn;
+    try {
+      connect(pool.url(), address);
+    } catch (IOException e) {
+      plain.close();
+      plain = newSocket(); // Before the check. Otherwise a concurrent close could miss this socket.
+      socket = plain;
+      if (!isClosed) {
+        throw e;
+      }
+    }
+  }
+
+  /** TLS checks the host of the URL, whatever the address is. */
+  private void connect(URI url, InetAddress address) throws IOException {
     boolean hasTls = url.getScheme().equals("https");
     int port = url.getPort() >= 0 ? url.getPort() : hasTls ? 443 : 80;
     String host = url.getHost().replace("[", "").replace("]", "");
-    plain.connect(new InetSocketAddress(host, port), (int) CONNECT_LIMIT.toMillis());
+    plain.connect(new InetSocketAddress(address, port), (int) CONNECT_LIMIT.toMillis());
     plain.setTcpNoDelay(true);
     if (hasTls) {
       SSLSocket secure = (SSLSocket) pool.tlsContext().getSocketFactory().createSocket(plain, host, port, true);
@@ -117,6 +142,7 @@ final class Connection {
 
   /** Does not block, because it passes TLS by. The connection's thread then fails the exchange. */
   void close() {
+    isClosed = true;
     try {
       plain.close();
     } catch (IOException e) {

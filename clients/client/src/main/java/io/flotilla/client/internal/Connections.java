@@ -14,6 +14,8 @@ import javax.net.ssl.SSLContext;
 /** The connections to one URL. Each has a thread. Thread-safe. */
 final class Connections {
   private final URI url;
+  private final Addresses addresses;
+  private final Tokens tokens;
   private final Optional<SSLContext> tls;
   private final String commonHeaders;
   private final Executor threads;
@@ -22,17 +24,29 @@ final class Connections {
   private final Deque<Connection> idle = new ArrayDeque<>();
   private boolean isClosed;
 
-  Connections(URI url, Optional<String> token, Optional<SSLContext> tls, Executor threads) {
+  Connections(URI url, Tokens tokens, Optional<SSLContext> tls, Executor threads) {
     this.url = url;
+    this.addresses = new Addresses(url.getHost());
+    this.tokens = tokens;
     this.tls = tls;
     this.commonHeaders = "Host: " + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + "\r\n"
-        + "User-Agent: flotilla-client\r\n" // Some firewalls refuse a request without one.
-        + token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse("");
+        + "User-Agent: flotilla-client\r\n"; // Some firewalls refuse a request without one.
     this.threads = threads;
   }
 
   URI url() {
     return url;
+  }
+
+  Addresses addresses() {
+    return addresses;
+  }
+
+  /** An attempt that began in this turn has failed or is silent. Later ones go to the host's next address, if it has one. */
+  synchronized void leaveAddress(long turn) {
+    if (addresses.maybeEndTurn(turn)) {
+      closeIdle();
+    }
   }
 
   SSLContext tlsContext() throws IOException {
@@ -45,7 +59,7 @@ final class Connections {
 
   /** The lines that each request has. */
   String commonHeaders() {
-    return commonHeaders;
+    return commonHeaders + tokens.current().map(text -> "Authorization: Bearer " + text + "\r\n").orElse("");
   }
 
   Executor threads() {
@@ -77,7 +91,7 @@ final class Connections {
   /** The connection's exchange has ended. Returns false if the connection is no longer needed. */
   synchronized boolean onIdle(Connection connection) {
     connection.exchange = Optional.empty();
-    return !isClosed && idle.add(connection);
+    return !isClosed && connection.turn == addresses.turn() && idle.add(connection);
   }
 
   /** Returns whether the connection was idle. Then it gets no further exchange. */

@@ -64,6 +64,7 @@ final class Exchange {
     return (hasEnded.get() ? Optional.<byte[]>empty() : party.depart()).map(content -> {
       StringBuilder text = new StringBuilder(message.method()).append(' ').append(message.target()).append(" HTTP/1.1\r\n");
       message.headers().forEach((name, value) -> text.append(name).append(": ").append(value).append("\r\n"));
+      text.append("Flotilla-Path-Checksum: ").append(message.pathChecksum()).append("\r\n");
       byte[] head = text.append(commonHeaders).append("Content-Length: ").append(content.length).append("\r\n\r\n").toString()
           .getBytes(StandardCharsets.US_ASCII);
       return ByteBuffer.allocate(head.length + content.length).put(head).put(content).array();

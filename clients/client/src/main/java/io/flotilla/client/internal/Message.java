@@ -1,9 +1,11 @@
 package io.flotilla.client.internal;
 
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.CRC32;
 
 /**
  * An HTTP request that can go to any node.
@@ -39,6 +41,15 @@ public record Message(String method, String target, Map<String, String> headers,
 
   public Message withBody(JsonText json) {
     return withHeader("Content-Type", "application/json").withBody(json.utf8());
+  }
+
+  /** The CRC-32 of the decoded path. With it, a node notices if a proxy has turned the key {@code a//b} into {@code a/b}. */
+  long pathChecksum() {
+    int query = target.indexOf('?');
+    String path = URLDecoder.decode(query < 0 ? target : target.substring(0, query), StandardCharsets.UTF_8);
+    CRC32 checksum = new CRC32();
+    checksum.update(path.getBytes(StandardCharsets.UTF_8));
+    return checksum.getValue();
   }
 
   /** Encodes dots too. Otherwise a proxy could read the key {@code ..} as a step up the path. */

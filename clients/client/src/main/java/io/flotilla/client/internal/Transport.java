@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Carries requests to the cluster, with failover, and applies each write at most once. Thread-safe. */
@@ -22,6 +23,7 @@ public final class Transport implements AutoCloseable {
   private final Admission admission = new Admission(tasks);
   /** Each call that has not ended, with the action that gives its admission back. */
   private final Map<Call<?>, Runnable> calls = new ConcurrentHashMap<>();
+  private final Tokens tokens;
   private final List<Connections> connections;
   private final Endpoints endpoints;
   private final Duration timeout;
@@ -30,9 +32,10 @@ public final class Transport implements AutoCloseable {
   private volatile boolean isClosed;
 
   /** {@code exceptions} makes the exception with which a call fails. */
-  public Transport(List<URI> urls, Optional<String> token, Optional<SSLContext> tls, Duration timeout,
+  public Transport(List<URI> urls, Supplier<Optional<String>> token, Optional<SSLContext> tls, Duration timeout,
       Function<Failure, RuntimeException> exceptions) {
-    this.connections = urls.stream().map(url -> new Connections(url, token, tls, tasks)).toList();
+    this.tokens = new Tokens(token, tasks);
+    this.connections = urls.stream().map(url -> new Connections(url, tokens, tls, tasks)).toList();
     this.endpoints = new Endpoints(connections.stream().map(toUrl -> new Endpoint(toUrl, tasks)).toList());
     this.timeout = timeout;
     this.exceptions = exceptions;
@@ -111,6 +114,10 @@ public final class Transport implements AutoCloseable {
     if (generation.compareAndSet(silentGeneration, silentGeneration + 1)) {
       connections.forEach(Connections::closeIdle);
     }
+  }
+
+  Tokens tokens() {
+    return tokens;
   }
 
   Endpoints endpoints() {
