@@ -133,11 +133,17 @@ public final class NodeMain implements Callable<Integer> {
       NodeSettings node = NodeSettings.from(operatorConfig(arguments), moreServices);
       try (DataDirectory folder = DataDirectory.open(node.folder(), node.self().id())) {
         ListeningPorts.check(node);
+        warnUnlessHeapFits();
         return new NodeRun(node, folder).run().map(reason -> fail(reason, CommandLine.ExitCode.SOFTWARE)).orElse(0);
       }
     } catch (ConfigException | IllegalArgumentException | DataDirectory.RefusedException | UncheckedIOException refused) {
       return fail(variables.nameIn(refused.getMessage(), arguments), CommandLine.ExitCode.SOFTWARE);
     }
+  }
+
+  private static void warnUnlessHeapFits() {
+    MachineMemory.ofThisProcess().warning(1, MachineMemory.ownHeapBytes())
+        .ifPresent(warning -> LoggerFactory.getLogger(NodeMain.class).warn("{} Add memory, or lower -Xmx.", warning));
   }
 
   /** The operator's settings: arguments, then variables, then the file. Sets up the log before the first warning. */

@@ -63,6 +63,12 @@ class StartNodeTest {
     assertThat(succeed(options, Map.of())).contains("-XX:MaxDirectMemorySize=%d ".formatted(mebibytes << 20));
   }
 
+  @ParameterizedTest
+  @CsvSource({"512m, 256", "768m, 384", "1g, 512", "64g, 512"})
+  void theDefaultHeapLeavesRoomForTheRestOfTheProcess(String memory, long mebibytes) throws Exception {
+    assertThat(succeed("-XX:MaxRAM=" + memory, Map.of())).contains("-XX:MaxHeapSize=%d ".formatted(mebibytes << 20));
+  }
+
   @Test
   void anOptionOverridesTheGoalForPauses() throws Exception {
     assertThat(succeed("-Xmx1g", Map.of())).contains("-XX:MaxGCPauseMillis=50 ");

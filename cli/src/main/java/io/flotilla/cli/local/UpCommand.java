@@ -2,7 +2,6 @@ package io.flotilla.cli.local;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.backup.FoundingRestore;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.Endpoints;
@@ -12,6 +11,7 @@ import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.etcd.EtcdService;
 import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.node.MachineMemory;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.node.Variables;
@@ -60,7 +60,6 @@ public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 32;
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
   private static final int DEFAULT_ETCD_PORT = 2379;
-  private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 
   /** {@code forS3} has the lines that tell how S3 clients connect. */
@@ -116,7 +115,8 @@ public final class UpCommand implements Callable<Integer> {
   private List<String> zones = List.of();
 
   @Option(names = "--heap", paramLabel = "SIZE",
-      description = "heap of each node that is started, at least 64m (default: as before in DIR, otherwise " + ClusterPlan.DEFAULT_HEAP + ")")
+      description = "heap of each node that is started, at least 64m (default: as before in DIR, otherwise " + ClusterPlan.DEFAULT_HEAP
+          + ", or less on a small machine)")
   private String heap;
 
   @Option(names = "--rebuild", description = "replace a damaged cluster.json, for the nodes that have data in DIR. "
@@ -181,7 +181,7 @@ public final class UpCommand implements Callable<Integer> {
       require(!NodeConfig.isHttps(key), "-D%s: nodes of 'up' serve only plain HTTP, on this machine; use 'flotilla node' for HTTPS",
           key);
     }
-    require(heap == null || isHeap(heap), "--heap = %s: must be a size of at least %dm, such as 512m", heap, MIN_HEAP_MIB);
+    require(heap == null || NodeHeap.isValid(heap), "--heap = %s: must be a size of at least %dm, such as 512m", heap, NodeHeap.MIN_MIB);
   }
 
   /** Otherwise an operator could rely on FLOTILLA_ACCESS, for example. */
@@ -191,9 +191,14 @@ public final class UpCommand implements Callable<Integer> {
             NodeConfig.isPlanned(key) ? "its options" : "-D" + key + "=VALUE")));
   }
 
-  /** Whether a node can start with this heap size. */
-  private static boolean isHeap(String size) {
-    return size.matches("\\d{1,9}[kmgKMG]") && ConfigFactory.parseMap(Map.of("size", size)).getBytes("size") >= MIN_HEAP_MIB << 20;
+  /** Empty if the heap stays as it is. */
+  private Optional<String> newHeap(NodeHeap nodeHeap, Optional<ClusterPlan> before) {
+    if (heap != null || before.isPresent()) {
+      return Optional.ofNullable(heap);
+    }
+    Optional<String> reduced = nodeHeap.reducedDefault();
+    reduced.ifPresent(size -> say("This machine has little memory, so each node gets a heap of %s.".formatted(size)));
+    return reduced;
   }
 
   private void require(boolean holds, String format, Object... values) {
@@ -219,8 +224,10 @@ public final class UpCommand implements Callable<Integer> {
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
-    ClusterPlan plan = planner().plan(cluster.folder(), before, running, removed)
-        .with(Optional.ofNullable(heap), zones, settings);
+    ClusterPlan placed = planner().plan(cluster.folder(), before, running, removed);
+    NodeHeap nodeHeap = new NodeHeap(MachineMemory.ofThisProcess(), Math.max(1, placed.nodesWithout(removed).size()));
+    ClusterPlan plan = placed.with(newHeap(nodeHeap, before), zones, settings);
+    nodeHeap.warning(plan.heap()).ifPresent(this::say);
     WitnessRules.check(cluster.folder(), before, plan, removed);
     checkSettings(cluster.folder(), plan);
     refuseTlsForSome(before, plan, running);
