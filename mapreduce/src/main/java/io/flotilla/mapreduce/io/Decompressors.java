@@ -43,6 +43,8 @@ final class Decompressors {
     if (!Native.isLoaded()) {
       try (LibraryFolder folder = LibraryFolder.create(scratch)) {
         Native.load(folder.path().toFile());
+      } catch (UnsatisfiedLinkError e) {
+        throw new IOException("cannot load zstd's native library: " + e.getMessage(), e);
       }
     }
     return new ZstdInputStreamNoFinalizer(in);
