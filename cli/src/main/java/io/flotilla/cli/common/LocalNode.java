@@ -4,9 +4,11 @@ import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,12 +19,21 @@ public record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
 
   private static final int LAST_LINES = 15;
 
-  /** Finds the process of an entry, if it is still running. Compares the start time too, because the system may have reused the pid. */
-  public static Optional<LocalNode> running(NodesFile.Entry entry) {
+  /**
+   * Finds the process of an entry, if it is still running. The pid is not enough, because the system may have reused it.
+   * A node is known by its arguments, or by its start time if its folder has been renamed. The start time alone would
+   * not do, because Linux shifts it with each step of the clock.
+   */
+  public static Optional<LocalNode> running(Path folder, NodesFile.Entry entry) {
     return ProcessHandle.of(entry.pid())
-        .filter(Processes::isAlive)
-        .filter(process -> process.info().startInstant().map(start -> isClose(start, entry.startedMillis())).orElse(false))
-        .map(process -> new LocalNode(entry, process));
+        .map(process -> new LocalNode(entry, process))
+        .filter(LocalNode::isAlive)
+        .filter(node -> node.hasConfigurationIn(folder) || node.hasRecordedStartTime());
+  }
+
+  /** The main class and the first arguments of a node. Its configuration file follows them. */
+  public static List<String> argumentsBeforeConfiguration(String id) {
+    return List.of("io.flotilla.node.NodeMain", "--id", id, "--config");
   }
 
   public boolean isAlive() {
@@ -33,8 +44,24 @@ public record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
     return entry.id();
   }
 
-  private static boolean isClose(Instant start, long startedMillis) {
-    return Duration.between(start, Instant.ofEpochMilli(startedMillis)).abs().compareTo(START_TOLERANCE) <= 0;
+  private boolean hasConfigurationIn(Path folder) {
+    List<String> command = Processes.commandLine(process);
+    List<String> before = argumentsBeforeConfiguration(id());
+    int start = Collections.indexOfSubList(command, before);
+    if (start < 0 || start + before.size() == command.size()) {
+      return false;
+    }
+    try {
+      return Files.isSameFile(Path.of(command.get(start + before.size())), NodeConfig.fileOf(folder, id()));
+    } catch (IOException | InvalidPathException _) {
+      return false;
+    }
+  }
+
+  private boolean hasRecordedStartTime() {
+    Instant recorded = Instant.ofEpochMilli(entry.startedMillis());
+    Optional<Instant> start = process.info().startInstant();
+    return start.isPresent() && Duration.between(start.get(), recorded).abs().compareTo(START_TOLERANCE) <= 0;
   }
 
   /** The node's current log file. Older ones are in the same folder. */

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** What the JDK does not tell about processes. Linux shows it in {@code /proc}. On other systems, the answers are empty or false. */
+/** What the JDK does not tell about processes. Linux shows it in {@code /proc}. On other systems, most answers are empty or false. */
 public final class Processes {
   private static final int STATE = 0;
   private static final int GROUP = 2;
@@ -37,6 +38,16 @@ public final class Processes {
   /** Whether the process was started with this {@code NAME=VALUE}. */
   public static boolean hasInEnvironment(ProcessHandle process, String variable) {
     return read(process, "environ").filter(all -> ("\0" + all).contains("\0" + variable + "\0")).isPresent();
+  }
+
+  /** The program and its arguments. On Linux, the JDK has no arguments if they are longer than a page of memory. */
+  public static List<String> commandLine(ProcessHandle process) {
+    Optional<String> bytes = read(process, "cmdline");
+    if (bytes.isPresent()) {
+      return List.of(new String(bytes.get().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).split("\0"));
+    }
+    ProcessHandle.Info info = process.info();
+    return Stream.concat(info.command().stream(), info.arguments().stream().flatMap(Stream::of)).toList();
   }
 
   /** The path of a program. */

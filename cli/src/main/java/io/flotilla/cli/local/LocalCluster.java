@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -77,7 +76,7 @@ public final class LocalCluster {
 
   /** The running nodes, ordered by id. */
   public List<LocalNode> running() throws IOException {
-    return NodesFile.read(folder).stream().map(LocalNode::running).flatMap(Optional::stream)
+    return NodesFile.read(folder).stream().flatMap(entry -> LocalNode.running(folder, entry).stream())
         .sorted(Comparator.comparing(LocalNode::id)).toList();
   }
 
@@ -95,9 +94,18 @@ public final class LocalCluster {
       forced.forEach(node -> node.process().destroyForcibly());
       awaitEnd(nodes, STOP_LIMIT);
     }
-    write(running().stream().filter(node -> !nodes.contains(node)).toList());
+    write(running());
+    List<String> survivors = new ArrayList<>();
     for (LocalNode node : nodes) {
-      tell.accept((forced.contains(node) ? "%s did not stop in time and was killed" : "%s stopped").formatted(node.id()));
+      if (node.isAlive()) {
+        survivors.add("%s (pid %d)".formatted(node.id(), node.entry().pid()));
+      } else {
+        tell.accept((forced.contains(node) ? "%s did not stop in time and was killed" : "%s stopped").formatted(node.id()));
+      }
+    }
+    if (!survivors.isEmpty()) {
+      throw new CommandFailedException("cannot stop %s: the process belongs to another user, or its disk hangs"
+          .formatted(String.join(", ", survivors)));
     }
   }
 

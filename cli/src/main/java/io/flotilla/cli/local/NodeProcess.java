@@ -40,8 +40,8 @@ final class NodeProcess {
     command.addAll(javaCommand(plan.heap()));
     command.add("-Dflotilla.log.to=files");
     command.add("-Dflotilla.log.file=" + LocalNode.logFile(folder, node.id()));
-    command.add("io.flotilla.node.NodeMain");
-    command.addAll(List.of("--id", node.id(), "--config", config.toString()));
+    command.addAll(LocalNode.argumentsBeforeConfiguration(node.id()));
+    command.add(config.toString());
     SortedMap<String, Integer> ports = Ports.ofServices(folder, plan, node);
     Map<String, Object> settings = new TreeMap<>(plan.settings());
     settings.putAll(ports);

@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,24 +114,41 @@ class LocalFilesTest {
   void aProcessWithAReusedPidIsNotTheNode() {
     ProcessHandle self = ProcessHandle.current();
     long started = self.info().startInstant().map(Instant::toEpochMilli).orElseThrow();
-    assertThat(LocalNode.running(new NodesFile.Entry("n1", self.pid(), N1.http(), N1.remoting(), started, Map.of()))).isPresent();
-    assertThat(LocalNode.running(new NodesFile.Entry("n1", self.pid(), N1.http(), N1.remoting(), started - 60_000, Map.of()))).isEmpty();
+    assertThat(LocalNode.running(folder, new NodesFile.Entry("n1", self.pid(), N1.http(), N1.remoting(), started, Map.of()))).isPresent();
+    assertThat(LocalNode.running(folder, new NodesFile.Entry("n1", self.pid(), N1.http(), N1.remoting(), started - 60_000, Map.of()))).isEmpty();
+  }
+
+  @Test
+  void aNodeOfAnotherFolderWithAReusedPidIsNotTheNode() throws IOException {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "echo started; read line"));
+    command.addAll(LocalNode.argumentsBeforeConfiguration("n1"));
+    command.add(NodeConfig.fileOf(folder, "n1").toString());
+    Process node = new ProcessBuilder(command).start();
+    try {
+      assertThat(node.inputReader().readLine()).isEqualTo("started");
+      NodesFile.Entry entry = new NodesFile.Entry("n1", node.pid(), N1.http(), N1.remoting(), 0, Map.of());
+      assertThat(LocalNode.running(folder, entry)).isPresent();
+      assertThat(LocalNode.running(folder.resolve("other"), entry)).isEmpty();
+    } finally {
+      node.destroyForcibly();
+    }
   }
 
   /** The parent never waits for its child. So the operating system keeps the child's process after its end. */
   @Test
   @Timeout(30)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aZombieProcessIsNotARunningNode() throws IOException, InterruptedException {
     Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
     try {
       ProcessHandle child = ProcessHandle.of(Long.parseLong(parent.inputReader().readLine())).orElseThrow();
       NodesFile.Entry entry = new NodesFile.Entry("n1", child.pid(), N1.http(), N1.remoting(),
           child.info().startInstant().orElseThrow().toEpochMilli(), Map.of());
-      LocalNode node = LocalNode.running(entry).orElseThrow();
+      LocalNode node = LocalNode.running(folder, entry).orElseThrow();
       List<String> messages = new ArrayList<>();
       new LocalCluster(folder).stop(List.of(node), messages::add);
       assertThat(messages).containsExactly("n1 stopped");
-      assertThat(LocalNode.running(entry)).isEmpty();
+      assertThat(LocalNode.running(folder, entry)).isEmpty();
     } finally {
       parent.destroyForcibly();
     }
