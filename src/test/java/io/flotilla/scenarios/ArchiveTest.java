@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the installed archive. These are the tests that run the whole launcher. */
@@ -129,6 +131,7 @@ class ArchiveTest {
 
   @Test
   @Tag("verify")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU's env")
   void ctrlCDuringATrialRunEndsTheCommandAndLeavesNothing() throws Exception {
     String out = succeed(WITH_CACHE + """
         set -m # The command gets a process group, as in a terminal.

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,7 @@ class EnvironmentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"LC_ALL=C", "LC_ALL=C.UTF-8", "env -i PATH=/usr/bin:/bin"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void everyEnvironmentGivesTheSameBytes(String environment) throws IOException, InterruptedException {
     assertThat(succeed("""
         %1$s ./flotilla kv put city/Köln ö > /dev/null
@@ -79,6 +82,7 @@ class EnvironmentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kv get full", "status --json", "--help"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /dev/full")
   void aCommandFailsIfItsOutputCannotBeWritten(String command) throws IOException, InterruptedException {
     cluster.expect(200, "PUT", "/v1/kv/full", "value");
 
@@ -100,6 +104,7 @@ class EnvironmentTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aLockIsHeldUntilItsCommandHasEndedAfterSigterm() throws IOException, InterruptedException {
     Path output = folder.resolve("lock.out");
     Process lock = Cli.start(folder, output, "lock", "slow", "--ttl", "10s", "--", "sh", "-c", "sh -c \"$0\"; echo wrapper", """

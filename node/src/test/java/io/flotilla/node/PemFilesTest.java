@@ -1,6 +1,7 @@
 package io.flotilla.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -35,6 +36,8 @@ class PemFilesTest {
 
   /** A certificate for ten days, and its key in the traditional form. */
   private void create(String algorithm) throws Exception {
+    String version = new ProcessBuilder("openssl", "version").start().inputReader().readLine();
+    assumeTrue(version.startsWith("OpenSSL"), "needs OpenSSL, not LibreSSL");
     Authority openssl = new Authority(folder);
     openssl.run("openssl req -x509 -days 10 -nodes -subj /CN=eva -keyout modern.key -out eva.pem -newkey " + algorithm);
     openssl.run("openssl pkey -traditional -in modern.key -out eva.key");

@@ -1,9 +1,11 @@
 package io.flotilla.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.cli.common.Processes;
 import io.flotilla.http.ApiContract;
 import io.flotilla.node.LocalToken;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.condition.OS;
 
 /** A cluster in a folder. It is started by {@code up}, disturbed by signals, and queried over HTTP. */
 public final class LocalCluster implements AutoCloseable {
@@ -115,15 +118,8 @@ public final class LocalCluster implements AutoCloseable {
   private void readNodes() throws IOException {
     for (JsonNode entry : JSON.readTree(folder.resolve("nodes.json").toFile())) {
       ProcessHandle.of(entry.path("pid").asLong()).filter(ProcessHandle::isAlive).ifPresent(process ->
-          nodes.put(entry.path("id").asText(), new Node(process, URI.create(entry.path("http").asText()), commandLine(process))));
-    }
-  }
-
-  private static List<String> commandLine(ProcessHandle process) {
-    try {
-      return List.of(Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline")).split("\0"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+          nodes.put(entry.path("id").asText(),
+              new Node(process, URI.create(entry.path("http").asText()), Processes.commandLine(process))));
     }
   }
 
@@ -189,8 +185,9 @@ public final class LocalCluster implements AutoCloseable {
     signal(id, "CONT");
   }
 
-  /** Makes all file writes of the node's process fail, as on a full disk. */
+  /** Makes all file writes of the node's process fail, as on a full disk. Skips the calling test where it cannot. */
   public void failWrites(String id) {
+    assumeTrue(OS.LINUX.isCurrentOs(), "needs Linux's prlimit");
     run("prlimit", "--fsize=1:", "--pid", Long.toString(pid(id)));
   }
 

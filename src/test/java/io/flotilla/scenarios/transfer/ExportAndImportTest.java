@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All tests share one node with two groups, access control, and small limits. Each test has its own prefix. */
@@ -162,6 +164,7 @@ class ExportAndImportTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /dev/full")
   void anExportThatFailsCannotBeTakenForAWholeOne() throws Exception {
     Files.writeString(folder.resolve("pages.jsonl"), IntStream.range(0, 12)
         .mapToObj(i -> line("t/pages/" + i, new byte[MAX_VALUE_BYTES])).collect(Collectors.joining()));

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -39,6 +41,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** The failures of two data nodes and a witness. All data contains a marker, which must never reach the witness. */
 @Tag("slow")
 @Tag("consensus")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the loopback address " + Links.BEHIND)
 class WitnessTest {
   private static final String WITNESS = "n3.witness";
   private static final List<String> DATA_NODES = List.of("n1", "n2");

@@ -25,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Downloads from a server whose objects fail as their keys say. */
@@ -77,6 +79,7 @@ class DownloadTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /dev/fd")
   void theFileOfADescriptorIsAppendedTo() throws Exception {
     Path log = folder.toRealPath().resolve("log");
     try (OutputStream out = Files.newOutputStream(log)) {
