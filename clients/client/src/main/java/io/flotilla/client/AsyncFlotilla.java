@@ -16,9 +16,9 @@ import java.util.function.Function;
  * The calls of {@link Flotilla} with futures. A future fails with the {@link FlotillaException} that the blocking call would
  * throw. Calls that are in progress at the same time have no order. Thread-safe.
  *
- * <p>Futures complete on the client's threads. A callback that blocks delays other results, so pass an executor for longer
- * work. If you cancel a future, the client stops repeating its request, but a write may still be applied. If you cancel the
- * wait for a lock, the lease leaves the queue.
+ * <p>Futures complete on the client's threads. Callbacks may block, and may call the client: while other results wait, the
+ * client adds a thread every 10 ms. If you cancel a future, the client stops repeating its request, but a write may still be
+ * applied. If you cancel the wait for a lock, the lease leaves the queue.
  */
 public final class AsyncFlotilla {
   private final Transport transport;
@@ -31,12 +31,12 @@ public final class AsyncFlotilla {
 
   /** See {@link Flotilla#get(String)}. */
   public CompletableFuture<Optional<Entry>> get(String key) {
-    return transport.send(Operation.get(key).request(Result::entry));
+    return send(Operation.get(key).request(Result::entry));
   }
 
   /** See {@link Flotilla#get(String, Consistency)}. */
   public CompletableFuture<Optional<Entry>> get(String key, Consistency consistency) {
-    return transport.send(Operation.get(key).withConsistency(consistency).request(Result::entry));
+    return send(Operation.get(key).withConsistency(consistency).request(Result::entry));
   }
 
   /** See {@link Flotilla#put(String, byte[])}. */
@@ -56,32 +56,32 @@ public final class AsyncFlotilla {
 
   /** See {@link Flotilla#add}. */
   public CompletableFuture<Long> add(String key, long by) {
-    return transport.send(Operation.add(key, by).request(Result::number));
+    return send(Operation.add(key, by).request(Result::number));
   }
 
   /** See {@link Flotilla#delete}. */
   public CompletableFuture<Boolean> delete(String key) {
-    return transport.send(Operation.delete(key).request(Result::wasDeleted));
+    return send(Operation.delete(key).request(Result::wasDeleted));
   }
 
   /** See {@link Flotilla#deletePrefix}. */
   public CompletableFuture<Long> deletePrefix(String prefix) {
-    return RangeDeletion.ofPrefix(transport, prefix);
+    return forUser(RangeDeletion.ofPrefix(transport, prefix));
   }
 
   /** See {@link Flotilla#deleteRange}. */
   public CompletableFuture<Long> deleteRange(String start, String end) {
-    return RangeDeletion.ofRange(transport, start, end);
+    return forUser(RangeDeletion.ofRange(transport, start, end));
   }
 
   /** See {@link Flotilla#execute(Operation)}. */
   public CompletableFuture<Result> execute(Operation operation) {
-    return transport.send(operation.request(Function.identity()));
+    return send(operation.request(Function.identity()));
   }
 
   /** See {@link Flotilla#execute(Batch)}. */
   public CompletableFuture<BatchResult> execute(Batch batch) {
-    return transport.send(batch.request("batch"));
+    return send(batch.request("batch"));
   }
 
   /** See {@link Flotilla#scan(String)}. */
@@ -89,12 +89,12 @@ public final class AsyncFlotilla {
     CompletableFuture<List<Entry>> result = new CompletableFuture<>();
     Futures.continueWith(Pages.readAll(transport, Scan.prefix(prefix)), result,
         pages -> result.complete(pages.stream().flatMap(page -> page.entries().stream()).toList()));
-    return result;
+    return forUser(result);
   }
 
   /** See {@link Flotilla#scan(Scan)}. */
   public CompletableFuture<Page> scan(Scan scan) {
-    return transport.send(scan.request());
+    return send(scan.request());
   }
 
   /** See {@link Flotilla#table}. */
@@ -125,7 +125,7 @@ public final class AsyncFlotilla {
 
   /** See {@link Flotilla#lease}. */
   public CompletableFuture<Lease> lease(String key, Duration ttl) {
-    return Lease.grant(transport, resources, key, ttl);
+    return forUser(Lease.grant(transport, resources, key, ttl));
   }
 
   /** See {@link Flotilla#lock(String, Duration)}. */
@@ -164,21 +164,21 @@ public final class AsyncFlotilla {
   }
 
   private <T> CompletableFuture<T> acquire(Wish wish, Lease lease, Function<Optional<Lock>, T> view) {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    LockWait<T> result = new LockWait<>();
     new LockRequest(transport, Objects.requireNonNull(lease), wish, false).start(result, view);
-    return result;
+    return forUser(result);
   }
 
   private <T> CompletableFuture<T> withOwnLease(Wish wish, Duration ttl, Function<Optional<Lock>, T> view) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    Futures.continueWith(lease(wish.name(), ttl), result,
+    LockWait<T> result = new LockWait<>();
+    Futures.continueWith(Lease.grant(transport, resources, wish.name(), ttl), result,
         lease -> new LockRequest(transport, lease, wish, true).start(result, view));
-    return result;
+    return forUser(result);
   }
 
   /** See {@link Flotilla#holders}. */
   public CompletableFuture<List<Holder>> holders(String name) {
-    return transport.send(Request.read("holders of the lock '" + name + "'",
+    return send(Request.read("holders of the lock '" + name + "'",
         Message.of("GET", "/v1/locks").withSegment(Keys.checked(name)),
         answer -> answer.body().objects("holders").stream().map(Holder::new).toList()));
   }
@@ -190,16 +190,24 @@ public final class AsyncFlotilla {
 
   /** See {@link Flotilla#watch(Topic, Consumer)}. */
   public CompletableFuture<Watch> watch(Topic topic, Consumer<WatchEvent> listener) {
-    return Watch.start(transport, resources, topic, Optional.empty(), Objects.requireNonNull(listener));
+    return forUser(Watch.start(transport, resources, topic, Optional.empty(), Objects.requireNonNull(listener)));
   }
 
   /** See {@link Flotilla#watch(Topic, String, Consumer)}. */
   public CompletableFuture<Watch> watch(Topic topic, String afterId, Consumer<WatchEvent> listener) {
-    return Watch.start(transport, resources, topic, Optional.of(afterId), Objects.requireNonNull(listener));
+    return forUser(Watch.start(transport, resources, topic, Optional.of(afterId), Objects.requireNonNull(listener)));
   }
 
   /** See {@link Flotilla#follow}. */
   public CompletableFuture<Followed> follow(String prefix) {
-    return Followed.start(transport, resources, prefix);
+    return forUser(Followed.start(transport, resources, prefix));
+  }
+
+  private <T> CompletableFuture<T> send(Request<T> request) {
+    return forUser(transport.send(request));
+  }
+
+  private <T> CompletableFuture<T> forUser(CompletableFuture<T> call) {
+    return UserFuture.of(transport, call);
   }
 }

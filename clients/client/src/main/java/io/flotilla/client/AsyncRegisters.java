@@ -23,7 +23,7 @@ public final class AsyncRegisters {
 
   /** See {@link Registers#get}. */
   public CompletableFuture<Optional<Register>> get(String name) {
-    return transport.send(Request.read(subject("get", name), message("GET", name), answer -> registerIn(answer, name))
+    return send(Request.read(subject("get", name), message("GET", name), answer -> registerIn(answer, name))
         .expecting(NOT_FOUND));
   }
 
@@ -53,7 +53,7 @@ public final class AsyncRegisters {
   }
 
   private CompletableFuture<Long> sendPut(String name, Message put, byte[] value) {
-    return transport.send(Request.writeOnce(subject("put", name), put.withBody(value.clone()), answer -> answer.body().number("version")));
+    return send(Request.writeOnce(subject("put", name), put.withBody(value.clone()), answer -> answer.body().number("version")));
   }
 
   /** See {@link Registers#delete}. */
@@ -67,12 +67,12 @@ public final class AsyncRegisters {
   }
 
   private CompletableFuture<Boolean> sendDelete(String name, Message delete) {
-    return transport.send(Request.writeOnce(subject("delete", name), delete, answer -> answer.body().bool("deleted")));
+    return send(Request.writeOnce(subject("delete", name), delete, answer -> answer.body().bool("deleted")));
   }
 
   /** See {@link Registers#list}. */
   public CompletableFuture<List<String>> list() {
-    return transport.send(Request.read("list the registers", Message.of("GET", PATH), answer -> answer.body().strings("names")));
+    return send(Request.read("list the registers", Message.of("GET", PATH), answer -> answer.body().strings("names")));
   }
 
   private static String subject(String verb, String name) {
@@ -92,5 +92,9 @@ public final class AsyncRegisters {
       throw new IllegalArgumentException("version = " + version + ": must not be negative");
     }
     return write.withParameter("version", version);
+  }
+
+  private <T> CompletableFuture<T> send(Request<T> request) {
+    return UserFuture.of(transport, transport.send(request));
   }
 }

@@ -38,7 +38,7 @@ public final class AsyncTable {
   public CompletableFuture<Boolean> create(Family... families) {
     CompletableFuture<Boolean> result = new CompletableFuture<>();
     define(List.of(families), result);
-    return result;
+    return forUser(result);
   }
 
   /** Names the revision that it has read. Otherwise a copy at a stalled node could undo a later change. */
@@ -57,12 +57,23 @@ public final class AsyncTable {
       });
       Futures.continueWith(transport.send(request.expecting(PRECONDITION_FAILED)), result, status -> {
         if (status == PRECONDITION_FAILED) {
-          define(families, result);
+          defineAgain(families, result);
         } else {
           result.complete(status == CREATED);
         }
       });
     });
+  }
+
+  /** The revision may have been changed by an earlier copy of this call. So no failure may say that it was not applied. */
+  private void defineAgain(List<Family> families, CompletableFuture<Boolean> result) {
+    CompletableFuture<Boolean> again = new CompletableFuture<>();
+    Futures.whenEnded(result, (created, failure) -> again.cancel(false));
+    Futures.continueWith(again.exceptionally(failure -> {
+      throw new OutcomeUnknownException(
+          "the table " + name + " may or may not have been changed: " + failure.getMessage(), failure);
+    }), result, result::complete);
+    define(families, again);
   }
 
   /** See {@link Table#drop}. */
@@ -72,7 +83,7 @@ public final class AsyncTable {
     Futures.continueWith(readDefinition("drop the table " + name), result, found -> found
         .map(definition -> fenced(table("DELETE"), "Flotilla-Incarnation", definition, "incarnation"))
         .ifPresentOrElse(delete -> continueDrop(delete, sendDrop(delete), result), () -> result.complete(null)));
-    return result;
+    return forUser(result);
   }
 
   /** Empty if the table does not exist. */
@@ -135,7 +146,7 @@ public final class AsyncTable {
   }
 
   private <T> CompletableFuture<T> mutate(String row, Mutation mutation, Function<MutationResult, T> view) {
-    return transport.send(Request.write(subject("mutate", row), row("POST", row).withBody(mutation.json()),
+    return send(Request.write(subject("mutate", row), row("POST", row).withBody(mutation.json()),
         answer -> view.apply(mutation.resultOf(answer.body()))));
   }
 
@@ -169,7 +180,7 @@ public final class AsyncTable {
 
   /** See {@link Table#scan(RowScan)}. */
   public CompletableFuture<RowPage> scan(RowScan scan) {
-    return transport.send(page(scan, Function.identity()));
+    return send(page(scan, Function.identity()));
   }
 
   private <T> Request<T> page(RowScan scan, Function<RowPage, T> view) {
@@ -183,7 +194,7 @@ public final class AsyncTable {
         part -> part.cursor().map(any -> requestAt.apply(part.cursor())));
     Futures.continueWith(parts, result,
         all -> result.complete(view.apply(Row.joined(all.stream().flatMap(part -> part.rows().stream()).toList()))));
-    return result;
+    return forUser(result);
   }
 
   private static Message at(Message first, Optional<String> cursor) {
@@ -200,5 +211,13 @@ public final class AsyncTable {
 
   private String subject(String verb, String row) {
     return verb + " the row '" + row + "' of " + name;
+  }
+
+  private <T> CompletableFuture<T> send(Request<T> request) {
+    return forUser(transport.send(request));
+  }
+
+  private <T> CompletableFuture<T> forUser(CompletableFuture<T> call) {
+    return UserFuture.of(transport, call);
   }
 }

@@ -30,8 +30,9 @@ public final class Cache implements AutoCloseable {
   private final String prefix;
   private final String subject;
   private final HeldCache<Optional<Entry>> held;
-  private final Thread keeper = new Thread(this::keepHold, "flotilla-client-cache");
+  private final Thread keeper = new Thread(this::runKeeper, "flotilla-client-cache");
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
 
   private Cache(String prefix, CacheRequests requests, long maxBytes) {
     this.prefix = prefix;
@@ -47,7 +48,8 @@ public final class Cache implements AutoCloseable {
     cache.askForFirstHold();
     cache.keeper.setDaemon(true);
     cache.keeper.start();
-    owner.add(cache::close, cache.closed);
+    transport.releases().add(cache.released);
+    owner.add(cache::beginClose, cache.closed);
     return cache;
   }
 
@@ -76,6 +78,14 @@ public final class Cache implements AutoCloseable {
         ? new NotAppliedException(Reason.INVALID,
             subject + ": needs a cluster of level 2; upgrade all nodes, and run: flotilla upgrade finish", refusal)
         : refusal;
+  }
+
+  private void runKeeper() {
+    try {
+      keepHold();
+    } finally {
+      released.complete(null);
+    }
   }
 
   private void keepHold() {
@@ -137,11 +147,15 @@ public final class Cache implements AutoCloseable {
     return held.misses();
   }
 
+  private void beginClose() {
+    closed.complete(null);
+    keeper.interrupt();
+  }
+
   /** Releases the hold, so that writers need not wait until it expires. Waits for that for about two seconds at most. */
   @Override
   public void close() {
-    closed.complete(null);
-    keeper.interrupt();
+    beginClose();
     try {
       keeper.join(CacheRequests.HOLD_LIMIT.toMillis());
     } catch (InterruptedException e) {

@@ -71,7 +71,7 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
   /** An interrupt does not end the wait, because a cache that is closed must still release its hold. */
   @Override
   public void release(UUID hold) {
-    transport.send(Request.read(subject, message("DELETE", hold), answer -> answer.body().bool("released")).urgent())
+    transport.send(Request.read(subject, message("DELETE", hold), answer -> answer.body().bool("released")).releasing())
         .orTimeout(HOLD_LIMIT.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> false).join();
   }
 

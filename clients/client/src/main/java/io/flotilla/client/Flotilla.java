@@ -274,11 +274,18 @@ public final class Flotilla implements AutoCloseable {
     return Cache.open(transport, caches, prefix, maxBytes);
   }
 
-  /** Fails the calls in progress, and ends the watches. Leases that are still open count as lost, and expire by themselves. */
+  /**
+   * Fails the calls in progress, ends the watches, and takes the waiters out of the queues of their locks. Waits at most 5 s
+   * for that and for releases in progress, and then at most 1 s for callbacks, even if the thread is interrupted.
+   *
+   * <p>Open leases count as lost. Their locks are not released, because their holders may still be working. They expire,
+   * unless the program closes them, which is still possible after this call.
+   */
   @Override
   public void close() {
-    caches.close(); // They need the transport to release their holds.
+    caches.close(); // Otherwise they would warn that their requests fail.
     transport.close();
-    resources.close();
+    resources.closeOn(transport.tasks().callbacks()::executeAlone);
+    transport.awaitUnfinished();
   }
 }

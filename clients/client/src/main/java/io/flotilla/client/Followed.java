@@ -118,9 +118,7 @@ public final class Followed implements AutoCloseable {
       }
       if (Failures.isPassing(failure) || Failures.is(failure, Reason.HISTORY_LOST)) {
         transport.tasks().after(RETRY_PAUSE.toNanos(), () -> reloadIfFails(load()));
-      } else if (transport.isClosed()) {
-        close();
-      } else {
+      } else if (!transport.isClosed()) { // The client's close ends this too, without a failure.
         ended.completeExceptionally(failure);
       }
     });

@@ -1,6 +1,8 @@
 package io.flotilla.client;
 
 import io.flotilla.client.NotAppliedException.Reason;
+import io.flotilla.client.internal.Tasks;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -12,15 +14,18 @@ import java.util.function.Consumer;
 final class Futures {
   private Futures() {}
 
-  /** Waits for a call that leaves nothing behind if it is cancelled. */
-  static <T> T await(CompletableFuture<T> call) {
+  /** Waits for a call that leaves nothing behind if it is cancelled, or for a lock. */
+  static <T> T await(CompletableFuture<T> future) {
+    CompletableFuture<T> call = UserFuture.unwrap(future);
     if (isInterrupted(call)) {
-      throw new NotAppliedException(Reason.INTERRUPTED, "the thread was interrupted");
+      NotAppliedException interrupted = new NotAppliedException(Reason.INTERRUPTED, "the thread was interrupted");
+      throw call instanceof LockWait<T> wait ? wait.verified(interrupted) : interrupted;
     }
     return resultOf(call);
   }
 
-  static <T> T awaitWrite(CompletableFuture<T> call) {
+  static <T> T awaitWrite(CompletableFuture<T> future) {
+    CompletableFuture<T> call = UserFuture.unwrap(future);
     if (isInterrupted(call)) {
       throw new OutcomeUnknownException("the write may or may not have been applied: the thread was interrupted", null);
     }
@@ -56,6 +61,17 @@ final class Futures {
   /** Runs the action when the stage has ended. The failure is null or unwrapped. */
   static <T> void whenEnded(CompletionStage<T> stage, BiConsumer<T, Throwable> action) {
     stage.whenComplete((value, failure) -> action.accept(value, Failures.unwrap(failure)));
+  }
+
+  /** Whether the stage completes without a failure within the limit. */
+  static CompletableFuture<Boolean> succeedsWithin(Duration limit, CompletionStage<?> stage, Tasks tasks) {
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    Tasks.Timer timer = tasks.after(limit.toNanos(), () -> result.complete(false));
+    whenEnded(stage, (value, failure) -> {
+      timer.cancel();
+      result.complete(failure == null);
+    });
+    return result;
   }
 
   /** Runs the next step of {@code result} after {@code step}. If one of the two futures fails, the other one ends too. */

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A time to live (TTL) for keys and locks. It renews itself after each third of the TTL, until it is closed or lost. A lost
@@ -23,11 +24,18 @@ import java.util.concurrent.TimeUnit;
 public final class Lease implements AutoCloseable {
   /** The leader's clock may run faster than the holder's. */
   private static final int TRUSTED_PERCENT = 99;
+  /** A revocation waits this long for the callbacks of {@link #lost}, so that they can stop the work before the locks pass on. */
+  private static final Duration CALLBACK_LIMIT = Duration.ofSeconds(1);
 
   private final Transport transport;
   private final String id;
   private final Duration ttl;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  /** Follows {@code lost}, and has the user's callbacks. */
+  private final CompletableFuture<Void> lossReported = new CompletableFuture<>();
+  private final CompletableFuture<Void> callbacksReturned = new CompletableFuture<>();
+  private final CompletableFuture<Void> revoked = new CompletableFuture<>();
+  private final AtomicBoolean isRevoking = new AtomicBoolean();
   private final Resources dependents = new Resources();
   /** The releases that are not answered yet, by the name of their lock. */
   private final Map<String, CompletableFuture<Void>> releases = new ConcurrentHashMap<>();
@@ -95,43 +103,73 @@ public final class Lease implements AutoCloseable {
    * this call, so guard writes with {@link Lock#check}.
    */
   public synchronized boolean isValid() {
-    isLost |= System.nanoTime() - validUntilNanos >= 0;
+    isLost |= transport.isClosed() || System.nanoTime() - validUntilNanos >= 0;
     return !isLost;
   }
 
-  /** Completes when the lease is closed, has ended, or could not be renewed in time. */
+  /**
+   * Completes when the lease is closed, has ended, or could not be renewed in time. The callbacks have their own thread. A
+   * revocation waits at most 1 s for them.
+   */
   public CompletionStage<Void> lost() {
-    return lost.minimalCompletionStage();
+    return (lost.isDone() ? lost : lossReported).minimalCompletionStage();
   }
 
-  /** Ends the lease with its keys and locks. If the request fails, the lease expires by itself. */
+  /** Ends the lease with its keys and locks. If the request times out, the client repeats it until the lease has expired. */
   public CompletableFuture<Void> revoke() {
-    giveUp();
-    return transport.send(Request.<Void>write("revocation of a lease", message("DELETE"), answer -> {
+    return UserFuture.of(transport, sendRevocation());
+  }
+
+  private CompletableFuture<Void> sendRevocation() {
+    Request<Void> request = Request.write("revocation of a lease", message("DELETE"), answer -> {
       if (answer.status() != 404) {
         answer.body().number("revision");
       }
       return null;
-    }).expecting(404).urgent());
+    });
+    boolean isFirst = !isRevoking.getAndSet(true);
+    Release release = new Release(transport, request.expecting(404), () -> isFirst && mayBeInStore());
+    if (isFirst) {
+      Futures.continueWith(release.ended(), revoked, revoked::complete);
+    }
+    Duration patience = lost.isDone() ? Duration.ZERO : CALLBACK_LIMIT;
+    giveUp();
+    Futures.whenEnded(Futures.succeedsWithin(patience, callbacksReturned, transport.tasks()), (ignored, none) -> release.send());
+    return release.firstCall();
   }
 
-  /** Revokes the lease unless it is lost, and waits for that for at most its TTL. Throws nothing. */
+  /**
+   * Revokes the lease, and waits for that for at most its TTL. Does nothing if the lease is lost while the client is open.
+   * Throws nothing.
+   */
   @Override
   public void close() {
-    end().join();
+    if (!isLostWhileOpen()) {
+      end().join();
+    }
   }
 
-  /** Like {@link #close}, but does not block. */
-  CompletableFuture<Void> end() {
-    if (lost.isDone()) {
+  /** Revokes the lease once, even if it is lost. The result completes when a caller should stop waiting, and never fails. */
+  CompletableFuture<?> end() {
+    if (isRevoking.get()) {
       return CompletableFuture.completedFuture(null);
     }
-    CompletableFuture<Void> revocation = revoke();
-    Tasks.Timer limit = transport.tasks().after(ttl.toNanos(), () -> revocation.cancel(false));
-    return revocation.handle((ignored, failure) -> {
-      limit.cancel();
-      return null;
-    });
+    Duration patience = isLostWhileOpen() ? Duration.ZERO : ttl;
+    return Futures.succeedsWithin(patience, sendRevocation(), transport.tasks());
+  }
+
+  /** The result of the first revocation with all its repetitions. */
+  CompletableFuture<Void> revoked() {
+    return revoked;
+  }
+
+  private boolean isLostWhileOpen() {
+    return lost.isDone() && !transport.isClosed();
+  }
+
+  /** A renewal whose answer was lost may have added another TTL. */
+  synchronized boolean mayBeInStore() {
+    return System.nanoTime() - validUntilNanos < ttl.toNanos();
   }
 
   /** The TTL counts from the moment when the request was sent, because its answer may have been delayed. */
@@ -186,11 +224,16 @@ public final class Lease implements AutoCloseable {
       expiry.cancel();
     }
     dependents.close();
-    lost.complete(null);
+    if (lost.complete(null)) {
+      transport.tasks().callbacks().executeAlone(() -> {
+        lossReported.complete(null);
+        callbacksReturned.complete(null);
+      });
+    }
   }
 
   /** Sends a request that is useless once the lease is lost. */
-  <T> CompletableFuture<T> send(Request<T> request) {
+  private <T> CompletableFuture<T> send(Request<T> request) {
     return isValid() ? dependent(transport.send(request.urgent())) : CompletableFuture.failedFuture(lostException());
   }
 

@@ -46,7 +46,8 @@ public final class Lock implements AutoCloseable {
   }
 
   /**
-   * Passes the lock on. A second call does nothing, even if the lease holds the lock again by then.
+   * Passes the lock on. A second call does nothing, even if the lease holds the lock again by then. If the client is closed,
+   * the release has at most 5 s.
    *
    * @return completes when the store has released the lock, or the lease is lost. It never fails
    */
@@ -58,7 +59,7 @@ public final class Lock implements AutoCloseable {
   /** Releases the lock, and waits until that is done or the lease is lost. Throws nothing. */
   @Override
   public void close() {
-    release().join();
+    UserFuture.unwrap(release()).join();
   }
 
   @Override

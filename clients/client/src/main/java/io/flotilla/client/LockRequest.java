@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /**
  * One place of a lease in a lock, from joining to leaving. Waiting and leaving go on until they are answered or the lease
- * is lost. Leaving has a higher sequence number than joining, so a late copy cannot take the lock again. Thread-safe.
+ * ends. Leaving has a higher sequence number than joining, so a late copy cannot take the lock again. Thread-safe.
  */
 final class LockRequest {
   /** If the node stops in the meantime, the turn is noticed this much later. Each poll costs an entry in the log. */
@@ -49,6 +49,10 @@ final class LockRequest {
   private final long startedNanos = System.nanoTime();
   private final CompletableFuture<Optional<Lock>> turn = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+  /** Completes when the store certainly has no place for this request. Fails if the client has stopped trying. */
+  private final CompletableFuture<Void> withdrawn = new CompletableFuture<>();
+  /** Completes when the caller has its result, and any withdrawal has begun. */
+  private final CompletableFuture<Void> reported = new CompletableFuture<>();
   /** The latest call to join. Empty if this request certainly has no place. */
   private Optional<CompletableFuture<?>> joining = Optional.empty();
   private CompletableFuture<?> callersResult = new CompletableFuture<>();
@@ -65,25 +69,43 @@ final class LockRequest {
   }
 
   /** Completes {@code result} with a view of the lock. If the caller completes or cancels it first, the lease leaves. */
-  <T> void start(CompletableFuture<T> result, Function<Optional<Lock>, T> view) {
+  <T> void start(LockWait<T> result, Function<Optional<Lock>, T> view) {
     callersResult = result;
+    result.onStarting(this);
+    transport.releases().add(reported);
     othersOfSameLock().forEach(LockRequest::leaveIfAbandoned);
     lease.requests().add(this);
     Futures.whenEnded(left, (ignored, failure) -> lease.requests().remove(this));
     // Leaving begins before the caller learns of the end, so that the caller's next request waits for it.
     Futures.whenEnded(lease.dependent(turn), (lock, failure) -> {
-      if (failure != null) {
+      if (failure != null || lock.isEmpty()) {
         leave();
-        result.completeExceptionally(failure);
-      } else if (lock.isEmpty()) {
-        leave();
-        result.complete(view.apply(lock));
-      } else if (!result.complete(view.apply(lock))) {
-        leave();
+      }
+      if (failure instanceof NotAppliedException claim) {
+        Futures.whenEnded(verified(claim), (verdict, none) -> reportFailure(verdict));
+      } else if (failure != null) {
+        reportFailure(failure);
+      } else {
+        if (!result.complete(view.apply(lock))) {
+          leave();
+        }
+        reported.complete(null);
       }
     });
     Futures.whenEnded(result, (ignored, failure) -> turn.cancel(false));
     Futures.whenEnded(lease.afterReleasesOf(wish.name()), (ignored, failure) -> join(false));
+  }
+
+  private void reportFailure(Throwable failure) {
+    callersResult.completeExceptionally(failure);
+    reported.complete(null);
+  }
+
+  /** The claim, once the store has confirmed the withdrawal. Without that the lease may still get the lock: an unknown outcome. */
+  CompletableFuture<FlotillaException> verified(NotAppliedException claim) {
+    return Futures.succeedsWithin(Transport.RELEASE_LIMIT, withdrawn, transport.tasks()).thenApply(isWithdrawn ->
+        isWithdrawn ? claim : new OutcomeUnknownException(
+            "the lease may keep its place in the lock '" + wish.name() + "' until it expires: " + claim.getMessage(), claim));
   }
 
   private List<LockRequest> othersOfSameLock() {
@@ -91,7 +113,7 @@ final class LockRequest {
   }
 
   /**
-   * The caller's own callbacks of a cancelled wait run before this class learns of it, and may ask for the lock again. The
+   * If a wait is cancelled just as it is granted, the caller may ask for the lock again before this class has left. The
    * release must come first. Otherwise it would end the new place.
    */
   private void leaveIfAbandoned() {
@@ -161,14 +183,14 @@ final class LockRequest {
     if (turn.isDone()) {
       return;
     }
+    if (!isQueued && failure instanceof NotAppliedException) {
+      onRefused();
+    }
     if (Failures.is(failure, Reason.LEASE_LOST) || transport.isClosed()) {
       lease.giveUp();
     } else if (isQueued && Failures.isPassing(failure)) {
       lease.later(() -> join(true));
     } else {
-      if (!isQueued && failure instanceof NotAppliedException) {
-        onRefused();
-      }
       turn.completeExceptionally(failure);
     }
   }
@@ -200,32 +222,54 @@ final class LockRequest {
     place.ifPresent(call -> call.cancel(false));
     if (place.isPresent() && !ownsLease) {
       othersOfSameLock().forEach(LockRequest::onReleasedByOther);
-      lease.whenLost(() -> left.complete(null), left);
+      lease.whenLost(this::onLostWhileLeaving, left);
       sendLeave();
       return;
     }
     if (place.filter(CompletableFuture::isCompletedExceptionally).isEmpty()) {
       transport.sessions().giveBack(stamp);
     }
+    if (place.isEmpty()) {
+      withdrawn.complete(null);
+    } else {
+      Futures.continueWith(lease.revoked(), withdrawn, withdrawn::complete);
+    }
     Futures.whenEnded(ownsLease ? lease.end() : CompletableFuture.completedFuture(null),
         (ignored, failure) -> left.complete(null));
   }
 
+  /** The store is probably out of reach, so the caller stops waiting. A loss by the client's close says nothing about that. */
+  private void onLostWhileLeaving() {
+    if (!transport.isClosed()) {
+      left.complete(null);
+    }
+  }
+
   private void sendLeave() {
-    Request<Long> request = Request.write("release of the lock '" + wish.name() + "'",
-        message("DELETE").withParameter("lease", lease.id()),
-        answer -> answer.status() == 409 ? 0 : answer.body().number("revision"));
-    // 409 says that the lease has no place.
-    Futures.whenEnded(lease.send(request.withStamp(stamp.next()).expecting(409)), (ignored, failure) -> {
-      if (failure == null) {
-        transport.sessions().giveBack(stamp.next());
-        left.complete(null);
-      } else if (Failures.isPassing(failure)) {
-        lease.later(this::sendLeave);
-      } else {
-        lease.giveUp(); // Otherwise the lease would keep a lock that the program believes to be released.
-      }
-    });
+    Request<Void> request = Request.write("release of the lock '" + wish.name() + "'",
+        message("DELETE").withParameter("lease", lease.id()), answer -> {
+          if (answer.status() != 409) { // 409 says that the lease has no place.
+            answer.body().number("revision");
+          }
+          return null;
+        });
+    Release release = new Release(transport, request.withStamp(stamp.next()).expecting(409), lease::mayBeInStore);
+    Futures.whenEnded(release.ended(), (ignored, failure) -> onLeaveEnded(failure));
+    release.send();
+  }
+
+  private void onLeaveEnded(Throwable failure) {
+    if (failure == null) {
+      transport.sessions().giveBack(stamp.next());
+    } else {
+      lease.giveUp(); // Otherwise the lease would keep a lock that the program believes to be released.
+    }
+    if (failure == null || Failures.is(failure, Reason.LEASE_LOST)) {
+      withdrawn.complete(null);
+    } else {
+      withdrawn.completeExceptionally(failure);
+    }
+    left.complete(null);
   }
 
   synchronized boolean hasPlace() {
@@ -234,7 +278,7 @@ final class LockRequest {
 
   /** Completes when the lease has left the lock, or is lost. */
   CompletableFuture<Void> left() {
-    return left.copy();
+    return UserFuture.of(transport, left.copy());
   }
 
   private Message message(String method) {

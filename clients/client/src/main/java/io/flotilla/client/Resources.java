@@ -3,6 +3,7 @@ package io.flotilla.client;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /** Things that end with their owner, such as the leases of a client, or the waits of a lease. Thread-safe. */
 final class Resources {
@@ -20,7 +21,11 @@ final class Resources {
   }
 
   void close() {
+    closeOn(Runnable::run);
+  }
+
+  void closeOn(Executor executor) {
     isClosed = true;
-    closers.forEach(Runnable::run);
+    closers.forEach(executor::execute);
   }
 }

@@ -109,9 +109,7 @@ public final class Watch implements AutoCloseable {
         transport.tasks().execute(() -> deliver(events));
       } else if (Failures.isPassing(failure)) {
         transport.tasks().after(RETRY_PAUSE.toNanos(), this::poll);
-      } else if (transport.isClosed()) {
-        close();
-      } else {
+      } else if (!transport.isClosed()) { // The client's close ends this too, without a failure.
         ended.completeExceptionally(failure);
       }
     });
@@ -120,7 +118,7 @@ public final class Watch implements AutoCloseable {
   private void deliver(Events page) {
     try {
       for (WatchEvent event : page.events()) {
-        if (ended.isDone()) {
+        if (ended.isDone() || transport.isClosed()) {
           return;
         }
         listener.accept(event);

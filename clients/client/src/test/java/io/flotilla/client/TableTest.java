@@ -60,6 +60,12 @@ class TableTest {
   }
 
   @Test
+  void aChangedRevisionProvesNothingAboutALostCopy() {
+    AsyncTable table = table(LACKS_TABLE, HANGS_UP, refuses(412), refuses(403));
+    assertThat(failureOf(table.create(Family.named("page")))).isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
   void aDropContinuesUntilTheTableIsGone() {
     FakeNode node = cluster.node(inTurn(HAS_TABLE, STILL_DROPS, HANGS_UP, STILL_DROPS, LACKS_TABLE));
 

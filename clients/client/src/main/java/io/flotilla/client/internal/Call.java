@@ -58,6 +58,10 @@ final class Call<T> implements Attempt.Listener {
     return result;
   }
 
+  boolean isRelease() {
+    return request.isRelease;
+  }
+
   /** Lets the time limit end the call even if it is never admitted. */
   synchronized void awaitAdmission() {
     if (latest.isEmpty()) {

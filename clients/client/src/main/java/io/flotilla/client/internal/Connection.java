@@ -136,7 +136,6 @@ final class Connection {
     while (isUsable && reader.awaitBytes()) {
       Optional<Exchange> current = exchange;
       isUsable = current.isPresent() && current.get().receive(reader) && !isWriting && pool.onIdle(this);
-      Thread.interrupted(); // A user's callback may have set the flag, which would fail the calls in later callbacks.
     }
   }
 

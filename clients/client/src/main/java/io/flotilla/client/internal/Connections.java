@@ -5,9 +5,7 @@ import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 
@@ -19,7 +17,6 @@ final class Connections {
   private final Optional<SSLContext> tls;
   private final String commonHeaders;
   private final Executor threads;
-  private final Set<Connection> open = new HashSet<>();
   /** The last one was used last, so the others can reach their idle limit. */
   private final Deque<Connection> idle = new ArrayDeque<>();
   private boolean isClosed;
@@ -70,16 +67,10 @@ final class Connections {
   void send(Exchange exchange) {
     Connection connection;
     boolean isNew;
-    boolean isTooLate;
     synchronized (this) {
       isNew = idle.isEmpty();
-      isTooLate = isClosed;
       connection = isNew ? new Connection(this) : idle.removeLast();
       connection.exchange = Optional.of(exchange);
-      open.add(connection);
-    }
-    if (isTooLate) {
-      connection.close();
     }
     if (isNew) {
       threads.execute(() -> connection.run(exchange));
@@ -101,7 +92,6 @@ final class Connections {
 
   /** The connection has ended. Returns its latest exchange, which may lack its answer. */
   synchronized Optional<Exchange> remove(Connection connection) {
-    open.remove(connection);
     idle.remove(connection);
     return connection.exchange;
   }
@@ -112,9 +102,9 @@ final class Connections {
     idle.clear();
   }
 
+  /** From now on, each connection ends with its exchange. */
   synchronized void close() {
     isClosed = true;
-    idle.clear();
-    open.forEach(Connection::close);
+    closeIdle();
   }
 }

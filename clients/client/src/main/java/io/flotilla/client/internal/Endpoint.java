@@ -9,11 +9,13 @@ final class Endpoint {
   private static final Duration PIPELINE_PAUSE = Duration.ofMinutes(1);
 
   private final Connections connections;
+  private final Callbacks callbacks;
   private final LineQueue lines;
   private volatile long pipelinesFromNanos = System.nanoTime();
 
   Endpoint(Connections connections, Tasks tasks) {
     this.connections = connections;
+    this.callbacks = tasks.callbacks();
     this.lines = new LineQueue(this, tasks);
   }
 
@@ -52,7 +54,8 @@ final class Endpoint {
 
       @Override
       public void onEnd(Head head, byte[] body, int length) {
-        attempt.answer(Answer.of(head, body, length));
+        // No other call waits for this connection, so its thread may run the callbacks.
+        callbacks.collect(() -> attempt.answer(Answer.of(head, body, length)), Runnable::run);
       }
 
       @Override

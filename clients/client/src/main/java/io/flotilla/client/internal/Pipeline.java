@@ -27,6 +27,7 @@ final class Pipeline implements Exchange.Party {
   private volatile boolean hasEnded;
   /** So many unused bytes of the answer have no line break. */
   private int searched;
+  private int answered;
 
   Pipeline(Endpoint endpoint, Tasks tasks, List<Attempt> attempts, Runnable onSlotFreed) {
     this.endpoint = endpoint;
@@ -80,6 +81,11 @@ final class Pipeline implements Exchange.Party {
     if (head.status() != 200) {
       return 0;
     }
+    tasks.callbacks().collect(() -> readLines(body, length), this::runCallbacks);
+    return length - searched;
+  }
+
+  private void readLines(byte[] body, int length) {
     int used = 0;
     for (int at = searched; at < length; at++) {
       if (body[at] == '\n') {
@@ -91,7 +97,16 @@ final class Pipeline implements Exchange.Party {
     if (searched > 0) {
       attempts.forEach(Attempt::markProgress);
     }
-    return used;
+  }
+
+  /** The connection's thread runs callbacks only after the last line. Otherwise one that blocks would stall the other lines. */
+  private void runCallbacks(Runnable callbacks) {
+    if (answered < sent.size()) {
+      tasks.execute(callbacks);
+    } else {
+      tasks.callbacks().afterQueued(this::freeSlot);
+      callbacks.run();
+    }
   }
 
   private void onLine(JsonObject line) {
@@ -100,6 +115,7 @@ final class Pipeline implements Exchange.Party {
     if (index < 0 || index >= sent.size() || status < 200 || status > 599) {
       throw new MalformedAnswerException("a line has the index " + index + " and the status " + status);
     }
+    answered++;
     sent.get((int) index).answer(new Answer((int) status, line));
   }
 
@@ -132,8 +148,11 @@ final class Pipeline implements Exchange.Party {
 
   private void end() {
     hasEnded = true;
-    timer.cancel();
-    freeSlot();
+    // The operations that the callbacks start then share the next pipeline.
+    tasks.callbacks().afterQueued(() -> {
+      timer.cancel();
+      freeSlot();
+    });
   }
 
   private void freeSlot() {

@@ -22,6 +22,7 @@ public final class Request<T> {
   Duration silence = USUAL_SILENCE;
   boolean isRepeatable = true;
   boolean isUrgent;
+  boolean isRelease;
   boolean triesEachUrlOnce;
 
   private Request(String subject, Message message, boolean isWrite, Function<Answer, T> reader) {
@@ -88,6 +89,12 @@ public final class Request<T> {
   public Request<T> urgent() {
     isUrgent = true;
     return this;
+  }
+
+  /** The request frees something that other programs wait for, so even a closed client sends it. Implies {@link #urgent}. */
+  public Request<T> releasing() {
+    isRelease = true;
+    return urgent();
   }
 
   /** The call tries another node after this silence, if that is sooner than usual. */

@@ -1,7 +1,6 @@
 package io.flotilla.client.internal;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -22,12 +21,12 @@ public final class Tasks implements Executor {
   }
 
   private static final long IDLE_SECONDS = 30;
+  private static final long IDLE_MILLIS_AFTER_CLOSE = 10;
 
-  /** After {@link #close}, the caller runs its own task. Otherwise a future that waits for it would never complete. */
-  private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
-      new SynchronousQueue<>(), daemons("flotilla-client"), (task, pool) -> task.run());
-  private final ScheduledThreadPoolExecutor timers =
-      new ScheduledThreadPoolExecutor(1, daemons("flotilla-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
+  private final ThreadPoolExecutor workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
+      new SynchronousQueue<>(), daemons("flotilla-client"));
+  private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1, daemons("flotilla-client-timer"));
+  private final Callbacks callbacks = new Callbacks(this);
 
   Tasks() {
     timers.setRemoveOnCancelPolicy(true);
@@ -48,14 +47,19 @@ public final class Tasks implements Executor {
     workers.execute(task);
   }
 
-  /** Runs the task later, unless the client is closed before. */
+  public Callbacks callbacks() {
+    return callbacks;
+  }
+
+  /** Runs the task later. */
   public Timer after(long delayNanos, Runnable task) {
     Future<?> scheduled = timers.schedule(() -> workers.execute(task), delayNanos, TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);
   }
 
+  /** Lets idle threads end. Tasks still run, because a closed client still releases locks and reports results. */
   void close() {
-    timers.shutdownNow();
-    workers.shutdown();
+    timers.setKeepAliveTime(IDLE_MILLIS_AFTER_CLOSE, TimeUnit.MILLISECONDS);
+    workers.setKeepAliveTime(IDLE_MILLIS_AFTER_CLOSE, TimeUnit.MILLISECONDS);
   }
 }

@@ -16,10 +16,14 @@ import javax.net.ssl.SSLContext;
 
 /** Carries requests to the cluster, with failover, and applies each write at most once. Thread-safe. */
 public final class Transport implements AutoCloseable {
+  /** How long a close or an abandoned wait for a lock waits for the store. It leaves time for a failover. */
+  public static final Duration RELEASE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration CALLBACK_LIMIT = Duration.ofSeconds(1);
   private static final Failure CLOSED = Failure.of(Kind.CLOSED, "the client is closed");
 
   private final Tasks tasks = new Tasks();
   private final Sessions sessions = new Sessions();
+  private final Unfinished releases = new Unfinished();
   private final Admission admission = new Admission(tasks);
   /** Each call that has not ended, with the action that gives its admission back. */
   private final Map<Call<?>, Runnable> calls = new ConcurrentHashMap<>();
@@ -51,7 +55,7 @@ public final class Transport implements AutoCloseable {
       admit(call, request);
     }
     if (isClosed) {
-      call.fail(CLOSED, false);
+      failAsClosed(call);
     }
     CompletionStage<T> result = call.result();
     result.whenComplete((value, failure) -> call.end(false));
@@ -63,7 +67,7 @@ public final class Transport implements AutoCloseable {
     int weight = Admission.weightOf(request.message.body().length, !isLine);
     Runnable start = () -> startUnlessClosed(call);
     calls.put(call, () -> admission.leave(start, weight));
-    if (admission.enter(start, weight)) {
+    if (tasks.callbacks().queued() < Admission.MAX_WAITING && admission.enter(start, weight)) {
       call.awaitAdmission();
     } else {
       calls.remove(call);
@@ -72,7 +76,7 @@ public final class Transport implements AutoCloseable {
   }
 
   private void startUnlessClosed(Call<?> call) {
-    if (!isClosed) {
+    if (!isClosed || call.isRelease()) {
       call.start();
     }
   }
@@ -90,6 +94,11 @@ public final class Transport implements AutoCloseable {
 
   public Sessions sessions() {
     return sessions;
+  }
+
+  /** The releases in progress, and the work that a close turns into releases. */
+  public Unfinished releases() {
+    return releases;
   }
 
   /** The time limit of a call. */
@@ -128,12 +137,28 @@ public final class Transport implements AutoCloseable {
     return exceptions.apply(failure);
   }
 
-  /** Fails the calls in progress. */
+  /** Fails the calls in progress, and all later ones. Only releases get some more time. Does not block. */
   @Override
   public void close() {
     isClosed = true;
-    calls.keySet().forEach(call -> call.fail(CLOSED, false));
+    calls.keySet().forEach(this::failAsClosed);
     connections.forEach(Connections::close);
     tasks.close();
+  }
+
+  private void failAsClosed(Call<?> call) {
+    if (call.isRelease()) {
+      Tasks.Timer limit = tasks.after(RELEASE_LIMIT.toNanos(), () -> call.fail(CLOSED, false));
+      CompletionStage<?> result = call.result();
+      result.whenComplete((value, failure) -> limit.cancel());
+    } else {
+      call.fail(CLOSED, false);
+    }
+  }
+
+  /** Waits for releases and callbacks, for a limited time. Their threads are daemons, so the JVM's exit would cut them off. */
+  public void awaitUnfinished() {
+    releases.awaitAtMost(0, RELEASE_LIMIT);
+    tasks.callbacks().awaitOthers(CALLBACK_LIMIT);
   }
 }

@@ -7,6 +7,7 @@
  * {@code Exchange}, or as a line of a {@code Pipeline}. A {@code Connection} writes the exchange, and reads its answer with a
  * {@code ResponseReader}.
  *
- * <p>No future is completed while a lock is held, because completing it runs the code of users.
+ * <p>No future is completed while a lock is held, because completing it runs the next steps of its call. Those never
+ * block: users get other futures, which {@code Callbacks} completes.
  */
 package io.flotilla.client.internal;
