@@ -1,6 +1,5 @@
 package io.flotilla.spring;
 
-import io.flotilla.client.Flotilla;
 import io.flotilla.client.Lock;
 import io.flotilla.spring.ThreadLocks.Hold;
 import java.time.Duration;
@@ -25,13 +24,13 @@ public final class FlotillaLock implements DistributedLock {
   private static final Duration MIN_TTL = Duration.ofSeconds(1);
   private static final Duration MAX_TTL = Duration.ofDays(1);
 
-  private final Flotilla store;
+  private final Acquisitions acquisitions;
   private final ThreadLocks holds;
   private final String name;
   private final Duration defaultTtl;
 
-  FlotillaLock(Flotilla store, ThreadLocks holds, String name, Duration defaultTtl) {
-    this.store = store;
+  FlotillaLock(Acquisitions acquisitions, ThreadLocks holds, String name, Duration defaultTtl) {
+    this.acquisitions = acquisitions;
     this.holds = holds;
     this.name = name;
     this.defaultTtl = defaultTtl;
@@ -53,7 +52,7 @@ public final class FlotillaLock implements DistributedLock {
   public void lock(Duration ttl) {
     checkedTtl(ttl);
     if (!maybeReenter()) {
-      holds.set(await(store.async().lock(name, ttl)), 1);
+      holds.set(await(acquisitions.lock(name, ttl)), 1);
     }
   }
 
@@ -61,13 +60,13 @@ public final class FlotillaLock implements DistributedLock {
   public void lockInterruptibly() throws InterruptedException {
     throwIfInterrupted();
     if (!maybeReenter()) {
-      holds.set(awaitInterruptibly(store.async().lock(name, defaultTtl)), 1);
+      holds.set(awaitInterruptibly(acquisitions.lock(name, defaultTtl)), 1);
     }
   }
 
   @Override
   public boolean tryLock() {
-    return maybeReenter() || maybeEnter(await(store.async().tryLock(name, defaultTtl)));
+    return maybeReenter() || maybeEnter(await(acquisitions.tryLock(name, defaultTtl, Duration.ZERO)));
   }
 
   /** The time limits the wait for other holders. If the store does not answer, the client's time limit applies. */
@@ -81,7 +80,7 @@ public final class FlotillaLock implements DistributedLock {
   public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
     checkedTtl(ttl);
     throwIfInterrupted();
-    return maybeReenter() || maybeEnter(awaitInterruptibly(store.async().tryLock(name, ttl, waitTime)));
+    return maybeReenter() || maybeEnter(awaitInterruptibly(acquisitions.tryLock(name, ttl, waitTime)));
   }
 
   /**

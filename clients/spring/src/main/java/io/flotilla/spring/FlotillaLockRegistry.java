@@ -3,6 +3,7 @@ package io.flotilla.spring;
 import io.flotilla.client.Flotilla;
 import java.time.Duration;
 import java.util.Objects;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
@@ -14,10 +15,10 @@ import org.springframework.integration.support.locks.LockRegistry;
  * locks.executeLocked("invoices", () -> sendInvoices());
  * }</pre>
  */
-public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock> {
+public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock>, DisposableBean {
   private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
-  private final Flotilla store;
+  private final Acquisitions acquisitions;
   private final String prefix;
   private final Duration ttl;
   private final ThreadLocks holds = new ThreadLocks();
@@ -34,7 +35,7 @@ public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock> {
    * @param ttl if this program dies, the next one gets the lock after this time: from 1 s to 1 day
    */
   public FlotillaLockRegistry(Flotilla store, String prefix, Duration ttl) {
-    this.store = Objects.requireNonNull(store);
+    this.acquisitions = new Acquisitions(store.async());
     this.prefix = Objects.requireNonNull(prefix);
     this.ttl = FlotillaLock.checkedTtl(ttl);
   }
@@ -47,8 +48,18 @@ public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock> {
   @Override
   public FlotillaLock obtain(Object lockKey) {
     if (Objects.requireNonNull(lockKey) instanceof String key) {
-      return new FlotillaLock(store, holds, prefix + key, ttl);
+      return new FlotillaLock(acquisitions, holds, prefix + key, ttl);
     }
     throw new IllegalArgumentException("the key of a lock must be a String, not a " + lockKey.getClass().getName());
+  }
+
+  /**
+   * Fails the threads that wait for a lock or ask for one later, and waits at most 5 s until the holders have unlocked.
+   * Spring calls it before it closes the client. Its leader initiator only interrupts the leader's thread, so the JVM could
+   * otherwise exit before that thread's unlock.
+   */
+  @Override
+  public void destroy() {
+    acquisitions.close();
   }
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.DefaultCandidate;
@@ -174,6 +175,47 @@ class FlotillaLockRegistryTest {
       a.stop();
       b.stop();
     }
+  }
+
+  @Test
+  void aClosedContextHasReleasedTheLockOfItsLeader() throws Exception {
+    for (int round = 0; round < 20; round++) {
+      try (GenericApplicationContext context = newContext()) {
+        context.registerBean(LockRegistryLeaderInitiator.class, () -> new LockRegistryLeaderInitiator(
+            context.getBean(FlotillaLockRegistry.class), new DefaultCandidate("me", "context")));
+        context.refresh();
+        while (!context.getBean(LockRegistryLeaderInitiator.class).getContext().isLeader()) {
+          Thread.sleep(5);
+        }
+      }
+      assertThat(store.holders("app-context")).as("round " + round).isEmpty();
+    }
+  }
+
+  @Test
+  void aClosingContextFailsItsWaitersAndWaitsForItsHolders() throws Exception {
+    GenericApplicationContext context = newContext();
+    context.refresh();
+    FlotillaLock lock = context.getBean(FlotillaLockRegistry.class).obtain("closing");
+    lock.lock();
+    Future<?> waiter = others.submit(() -> lock.lock());
+    awaitWaiting("app-closing", 1);
+
+    Future<?> closing = others.submit(context::close);
+    assertThatThrownBy(waiter::get).hasCauseInstanceOf(CannotAcquireLockException.class);
+    lock.unlock();
+    closing.get();
+
+    assertThat(store.holders("app-closing")).isEmpty();
+    assertThatThrownBy(lock::lock).isInstanceOf(CannotAcquireLockException.class).hasMessageContaining("registry is closed");
+  }
+
+  /** Has the beans of the manual. */
+  private GenericApplicationContext newContext() {
+    GenericApplicationContext context = new GenericApplicationContext();
+    context.registerBean(Flotilla.class, () -> Flotilla.at(url).build());
+    context.registerBean(FlotillaLockRegistry.class, () -> new FlotillaLockRegistry(context.getBean(Flotilla.class), "app-"));
+    return context;
   }
 
   private LockRegistryLeaderInitiator startCandidate(BlockingQueue<String> events, Duration heartbeat) {
