@@ -26,14 +26,16 @@ import scala.jdk.javaapi.FutureConverters;
  */
 public final class RocksJournal extends AsyncWriteJournal {
   private final RocksPersistence persistence;
+  private final PluginSettings settings;
   private final JournalStore store;
   private final Serialization serialization;
   private final ExecutionContext replays;
 
-  /** Called by Pekko with the plugin's configuration block. */
-  public RocksJournal(Config config) {
+  /** Called by Pekko with the plugin's configuration block, and its path. */
+  public RocksJournal(Config config, String pluginId) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     persistence = RocksPersistence.get(system);
+    settings = new PluginSettings(system.settings().config(), config, pluginId);
     store = persistence.journal();
     serialization = SerializationExtension.get(system);
     replays = system.dispatchers().lookup(config.getString("replay-dispatcher"));
@@ -41,6 +43,7 @@ public final class RocksJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+    settings.throwIfRefused();
     List<Append> appends = new ArrayList<>();
     List<Optional<Exception>> results = new ArrayList<>();
     for (AtomicWrite write : writes) {
@@ -69,12 +72,14 @@ public final class RocksJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+    settings.throwIfRefused();
     return FutureConverters.asScala(store.deleteUpTo(persistenceId, toSequenceNr));
   }
 
   @Override
   public Future<Void> doAsyncReplayMessages(
       String persistenceId, long fromSequenceNr, long toSequenceNr, long max, Consumer<PersistentRepr> replayed) {
+    settings.throwIfRefused();
     return Futures.future(() -> {
       persistence.replay(persistenceId, fromSequenceNr, toSequenceNr, max, replayed);
       return null;
@@ -83,6 +88,7 @@ public final class RocksJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
+    settings.throwIfRefused();
     // An actor may restart while its last write is still queued. Without that write, it would use the same sequence numbers again.
     return FutureConverters.asScala(
         store.flushed().thenApply(_ -> store.highestSequenceNr(persistenceId)));

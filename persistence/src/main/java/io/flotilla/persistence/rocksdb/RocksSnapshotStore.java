@@ -1,10 +1,10 @@
 package io.flotilla.persistence.rocksdb;
 
+import com.typesafe.config.Config;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.StreamedSnapshot;
 import io.flotilla.persistence.rocksdb.SnapshotStore.Save;
 import io.flotilla.persistence.rocksdb.SnapshotStore.Saved;
-import io.flotilla.settings.SettingsReader;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -35,13 +35,20 @@ public final class RocksSnapshotStore extends SnapshotStore {
   private final Serialization serialization = SerializationExtension.get(system);
   private final io.flotilla.persistence.rocksdb.SnapshotStore store = RocksPersistence.get(system).snapshots();
   private final ExecutionContextExecutor blocking = context().dispatcher();
-  private final int keep = SettingsReader.of(system.settings().config())
-      .integer("flotilla.persistence.snapshot-store.keep-snapshots", 0, Integer.MAX_VALUE);
+  private final PluginSettings settings;
+  private final int keep;
   /** By persistence id, completed when its saves in progress have ended. */
   private final Map<String, CompletableFuture<Void>> saves = new ConcurrentHashMap<>();
 
+  /** Called by Pekko with the plugin's configuration block, and its path. */
+  public RocksSnapshotStore(Config config, String pluginId) {
+    settings = new PluginSettings(system.settings().config(), config, pluginId);
+    keep = settings.keepSnapshots();
+  }
+
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+    settings.throwIfRefused();
     return Futures.future(() -> {
       Optional<Saved> saved = store.newest(
           persistenceId, criteria.minSequenceNr(), criteria.maxSequenceNr(), within(criteria));
@@ -62,6 +69,7 @@ public final class RocksSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
+    settings.throwIfRefused();
     CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
     CompletableFuture<Void> saved = start.thenComposeAsync(_ -> save(metadata, snapshot), blocking);
     CompletableFuture<Void> ended = CompletableFuture.allOf(saved, savesOf(metadata.persistenceId())).exceptionally(_ -> null);
@@ -103,6 +111,7 @@ public final class RocksSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+    settings.throwIfRefused();
     // Pekko's contract: without a timestamp, the sequence number alone identifies the snapshot.
     Predicate<SnapshotManifest> same =
         manifest -> metadata.timestamp() == 0 || manifest.timestamp() == metadata.timestamp();
@@ -113,6 +122,7 @@ public final class RocksSnapshotStore extends SnapshotStore {
   /** Waits for earlier saves. Otherwise the last snapshot of a removed replica could stay forever, with all its files. */
   @Override
   public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+    settings.throwIfRefused();
     return FutureConverters.asScala(savesOf(persistenceId).thenCompose(_ ->
         store.delete(persistenceId, criteria.minSequenceNr(), criteria.maxSequenceNr(), within(criteria))));
   }

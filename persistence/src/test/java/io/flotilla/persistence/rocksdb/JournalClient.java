@@ -39,7 +39,11 @@ final class JournalClient {
   private final TestKit probe;
 
   JournalClient(TestSystem system) {
-    journal = system.journal();
+    this(system, "flotilla.persistence.journal");
+  }
+
+  JournalClient(TestSystem system, String pluginId) {
+    journal = system.journal(pluginId);
     probe = system.probe();
   }
 

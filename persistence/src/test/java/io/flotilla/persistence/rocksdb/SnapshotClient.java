@@ -20,7 +20,11 @@ final class SnapshotClient {
   private final TestKit probe;
 
   SnapshotClient(TestSystem system) {
-    store = system.snapshotStore();
+    this(system, "flotilla.persistence.snapshot-store");
+  }
+
+  SnapshotClient(TestSystem system, String pluginId) {
+    store = system.snapshotStore(pluginId);
     probe = system.probe();
   }
 

@@ -30,7 +30,7 @@ final class TestSystem implements AutoCloseable {
             # A process that a test starts does not get the build's system properties.
             pekko.logger-startup-timeout = 60 s
             """.formatted(directory)))
-        .withFallback(ConfigFactory.load());
+        .withFallback(ConfigFactory.load()).resolve();
     return new TestSystem(ActorSystem.create("test", config));
   }
 
@@ -38,12 +38,12 @@ final class TestSystem implements AutoCloseable {
     return system;
   }
 
-  ActorRef journal() {
-    return Persistence.get(system).journalFor("flotilla.persistence.journal", ConfigFactory.empty());
+  ActorRef journal(String pluginId) {
+    return Persistence.get(system).journalFor(pluginId, ConfigFactory.empty());
   }
 
-  ActorRef snapshotStore() {
-    return Persistence.get(system).snapshotStoreFor("flotilla.persistence.snapshot-store", ConfigFactory.empty());
+  ActorRef snapshotStore(String pluginId) {
+    return Persistence.get(system).snapshotStoreFor(pluginId, ConfigFactory.empty());
   }
 
   TestKit probe() {
