@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.builtin;
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.text.Causes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Map;
@@ -50,9 +51,9 @@ public final class Jobs {
     } catch (NoSuchMethodException e) {
       throw JobRefusedException.invalid("class %s has no public constructor without arguments".formatted(spec.job()));
     } catch (InvocationTargetException e) {
-      throw JobRefusedException.invalid("the constructor of class %s fails: %s".formatted(spec.job(), e.getCause()));
+      throw JobRefusedException.invalid("the constructor of class %s fails: %s".formatted(spec.job(), Causes.describe(e.getCause())));
     } catch (ReflectiveOperationException | LinkageError e) {
-      throw JobRefusedException.invalid("class %s cannot be instantiated: %s".formatted(spec.job(), e));
+      throw JobRefusedException.invalid("class %s cannot be instantiated: %s".formatted(spec.job(), Causes.describe(e)));
     }
   }
 
@@ -72,7 +73,7 @@ public final class Jobs {
     } catch (IllegalArgumentException e) {
       throw JobRefusedException.invalid("job %s: %s".formatted(spec.job(), e.getMessage()));
     } catch (RuntimeException | LinkageError e) {
-      throw JobRefusedException.invalid("job %s failed to read its parameters: %s".formatted(spec.job(), e));
+      throw JobRefusedException.invalid("job %s failed to read its parameters: %s".formatted(spec.job(), Causes.describe(e)));
     }
     return job;
   }

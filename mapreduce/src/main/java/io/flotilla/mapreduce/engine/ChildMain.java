@@ -121,7 +121,7 @@ public final class ChildMain {
       } catch (JobRefusedException refused) {
         answer = new ChildMessage.Refused(refused.reason(), refused.getMessage());
       } catch (Throwable whatever) { // even an Error, because the node needs the reason for the failure
-        answer = failure(whatever.toString());
+        answer = failure(JobCodeException.describe(whatever));
       }
       current = Optional.empty();
       send(answer);

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.engine;
 
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
+import io.flotilla.text.Causes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -36,9 +37,10 @@ final class JobCodeException extends Exception {
     return getCause() instanceof LinkageError;
   }
 
-  /** Formats the exception and the place where it was thrown. */
+  /** Formats the exception, its causes and the place where it was thrown. */
   static String describe(Throwable thrown) {
     StackTraceElement[] frames = thrown.getStackTrace();
-    return frames.length == 0 ? thrown.toString() : "%s (at %s)".formatted(thrown, frames[0]);
+    String text = Causes.describe(thrown);
+    return frames.length == 0 ? text : "%s (at %s)".formatted(text, frames[0]);
   }
 }

@@ -36,6 +36,11 @@ class JobsTest {
     }
   }
 
+  /** Throws an exception when its class is initialized. */
+  public static final class BadConstant extends LineCount {
+    static final int LIMIT = Integer.parseInt("many");
+  }
+
   /** Throws an unexpected exception when it reads its parameters. */
   public static final class BadParams extends LineCount {
     @Override
@@ -53,6 +58,7 @@ class JobsTest {
       "io.flotilla.mapreduce.builtin.JobsTest$HiddenConstructor | has no public constructor without arguments",
       "io.flotilla.mapreduce.builtin.JobsTest$Thrower | the constructor of class io.flotilla.mapreduce.builtin.JobsTest$Thrower fails: "
           + "java.lang.IllegalStateException: not today",
+      "io.flotilla.mapreduce.builtin.JobsTest$BadConstant | caused by java.lang.NumberFormatException",
       "io.flotilla.mapreduce.builtin.JobsTest$BadParams | failed to read its parameters: java.lang.NullPointerException: where is it"})
   void aClassThatIsNotAJobIsRefused(String name, String message) {
     JobSpec spec = new JobSpec(name, List.of(), "/out", 1, Collections.emptySortedMap(), Optional.of("/jobs.jar"));
