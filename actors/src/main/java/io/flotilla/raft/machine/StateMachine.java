@@ -44,6 +44,7 @@ public interface StateMachine {
   /**
    * Replaces the whole state by the content of a snapshot.
    *
+   * @param content its {@code available()} is positive until the end
    * @throws IOException if the content cannot be read. The replica then stops
    */
   void restore(InputStream content) throws IOException;

@@ -7,10 +7,12 @@ import io.flotilla.cluster.machines.CopyProtocol.CopyReply;
 import io.flotilla.codec.Level;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import io.flotilla.persistence.SizedInput;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.text.Causes;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -25,6 +27,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An application's machine that a backup can save and a restore can replace. The machine may have stored indexes and
@@ -34,7 +38,10 @@ import java.util.stream.Stream;
  * four bytes, the length of {@link Restoring} as four bytes, and that record.
  */
 final class CopiedMachine implements StateMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(CopiedMachine.class);
   private static final int MARK = -1;
+  /** Below this level, a machine sees only the rest of one page as available. A replay must restore the same state. */
+  private static final int SIZED_INPUT_LEVEL = 5;
 
   /** {@code pages} is empty once the restore is done. The shifts are added to what the machine sees. */
   @Since(3)
@@ -63,7 +70,7 @@ final class CopiedMachine implements StateMachine {
     }
     return CopyReply.CODEC.encode(switch (CopyCommand.CODEC.decodeTrusted(untagged(command))) {
       case CopyProtocol.KeepSnapshot _ -> {
-        kept = Optional.of(new KeptSnapshot(seenIndex, seenMillis, machine.snapshot()));
+        kept = Optional.of(new KeptSnapshot(seenIndex, seenMillis, snapshotOrFailure()));
         yield new CopyProtocol.SnapshotKept(seenIndex);
       }
       case CopyProtocol.DropSnapshot(long dropped) -> {
@@ -72,6 +79,17 @@ final class CopiedMachine implements StateMachine {
       }
       case CopyProtocol.LoadPages load -> load(load, index, timeMillis);
     });
+  }
+
+  /** The backup learns of a failure when it reads the first page, because the command's reply must be the same everywhere. */
+  private SnapshotContent snapshotOrFailure() {
+    try {
+      return machine.snapshot();
+    } catch (RuntimeException failure) {
+      return _ -> {
+        throw failure;
+      };
+    }
   }
 
   private CopyReply load(CopyProtocol.LoadPages load, long index, long timeMillis) {
@@ -83,6 +101,7 @@ final class CopiedMachine implements StateMachine {
         restoring = Optional.of(load.isLast() ? replaceMachine(load, pages, index, timeMillis)
             : new Restoring(load.backup(), pages, false, 0, 0));
       } catch (IOException | RuntimeException unreadable) {
+        LOG.warn("A state machine cannot read its snapshot from the backup {}", load.backup(), unreadable);
         restoring = Optional.empty();
         return new CopyRefused("this program cannot read the snapshot: " + unreadable.getClass().getName(), false);
       }
@@ -92,8 +111,7 @@ final class CopiedMachine implements StateMachine {
 
   private Restoring replaceMachine(CopyProtocol.LoadPages load, List<byte[]> pages, long index, long timeMillis)
       throws IOException {
-    DataInputStream in = new DataInputStream(
-        new SequenceInputStream(Collections.enumeration(pages.stream().map(ByteArrayInputStream::new).toList())));
+    DataInputStream in = new DataInputStream(open(pages));
     long savedIndex = in.readLong();
     long savedMillis = in.readLong();
     SessionMachine restored = empty.get();
@@ -102,6 +120,15 @@ final class CopiedMachine implements StateMachine {
     machine = restored;
     return new Restoring(load.backup(), List.of(), true, Math.max(savedIndex, load.firstIndex()) - index,
         savedMillis - timeMillis);
+  }
+
+  private InputStream open(List<byte[]> pages) {
+    InputStream in = new SequenceInputStream(Collections.enumeration(pages.stream().map(ByteArrayInputStream::new).toList()));
+    return level >= SIZED_INPUT_LEVEL ? new SizedInput(in, sizeOf(pages)) : in;
+  }
+
+  private static long sizeOf(List<byte[]> pages) {
+    return pages.stream().mapToLong(page -> page.length).sum();
   }
 
   private CopyReply positionOf(UUID backup) {
@@ -131,7 +158,7 @@ final class CopiedMachine implements StateMachine {
       return kept.get().page(read.number());
     } catch (IOException | RuntimeException failure) {
       kept = Optional.empty();
-      return new CopyRefused("its snapshot cannot be written: " + failure, false);
+      return new CopyRefused("its snapshot cannot be written: " + Causes.describe(failure), false);
     }
   }
 
@@ -173,8 +200,7 @@ final class CopiedMachine implements StateMachine {
 
   @Override
   public long sizeBytes() {
-    return machine.sizeBytes()
-        + restoring.map(known -> known.pages.stream().mapToLong(page -> page.length).sum()).orElse(0L);
+    return machine.sizeBytes() + restoring.map(known -> sizeOf(known.pages)).orElse(0L);
   }
 
   @Override

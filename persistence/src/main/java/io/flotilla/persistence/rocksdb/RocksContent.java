@@ -1,6 +1,7 @@
 package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.persistence.SizedInput;
 import io.flotilla.persistence.StoredContent;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
@@ -32,6 +33,10 @@ final class RocksContent implements StoredContent {
     if (offsetBytes < 0 || offsetBytes > sizeBytes()) {
       throw new IllegalArgumentException("offset %d is not within [0, %d]".formatted(offsetBytes, sizeBytes()));
     }
+    return new SizedInput(chunksFrom(offsetBytes), sizeBytes() - offsetBytes);
+  }
+
+  private InputStream chunksFrom(long offsetBytes) {
     return new InputStream() {
       private InputStream chunk = InputStream.nullInputStream();
       private long offset = offsetBytes;

@@ -4,6 +4,10 @@ import static io.flotilla.persistence.rocksdb.JournalClient.atomically;
 import static io.flotilla.persistence.rocksdb.JournalClient.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.persistence.StoredContent;
+import io.flotilla.persistence.StreamedSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Set;
 import org.apache.pekko.persistence.SnapshotMetadata;
@@ -34,6 +38,23 @@ class ApplicationFeaturesTest {
       assertThat(snapshots.load("a").orElseThrow().metadata().metadata()).isEqualTo(Option.apply("version vector"));
       snapshots.save("a", 1, "second");
       assertThat(snapshots.load("a").orElseThrow().metadata().metadata()).isEqualTo(Option.empty());
+    }
+  }
+
+  @Test
+  void theRestOfAStreamedSnapshotIsAvailableAndComesInOneRead() throws IOException {
+    try (TestSystem system = TestSystem.start(folder)) {
+      SnapshotClient snapshots = new SnapshotClient(system);
+      snapshots.save("a", 1, new StreamedSnapshot("header", out -> out.write(new byte[3_000_000])));
+      StreamedSnapshot loaded = (StreamedSnapshot) snapshots.load("a").orElseThrow().snapshot();
+      try (InputStream in = ((StoredContent) loaded.content()).open(7)) {
+        in.skipNBytes(2);
+        assertThat(in.read()).isZero();
+        assertThat(in.available()).isEqualTo(2_999_990);
+        assertThat(in.read(new byte[3_000_000])).isEqualTo(2_999_990);
+        assertThat(in.available()).isZero();
+        assertThat(in.read(new byte[1])).isEqualTo(-1);
+      }
     }
   }
 

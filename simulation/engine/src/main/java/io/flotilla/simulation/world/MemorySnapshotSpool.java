@@ -37,6 +37,11 @@ public final class MemorySnapshotSpool implements SnapshotSpool {
           private int position = (int) offsetBytes;
 
           @Override
+          public int available() {
+            return Math.max(0, now().length - position);
+          }
+
+          @Override
           public int read() {
             byte[] bytes = now();
             return position < bytes.length ? Byte.toUnsignedInt(bytes[position++]) : -1;
