@@ -5,7 +5,6 @@ import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -76,7 +75,7 @@ public interface NodeActors {
    * @param systemName the name of every node's actor system
    */
   static NodeActors remote(ActorSystem<?> system, String systemName) {
-    ActorRefResolver resolver = ActorRefResolver.get(system);
+    PathResolver resolver = new PathResolver(system);
     String protocol = "pekko://" + systemName + "@";
     return new NodeActors() {
       @Override

@@ -48,7 +48,7 @@ public final class RunningNode {
   private <T> Optional<T> create(String part, Supplier<T> creation) {
     try {
       return Optional.of(creation.get());
-    } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use, or Netty is missing
+    } catch (Exception | LinkageError cannotStart) { // for example, a port in use, no Netty, or Pekko's undeclared TimeoutException
       failure.complete(new Failure(new IllegalStateException("cannot start " + part, cannotStart), false));
       return Optional.empty();
     }

@@ -26,6 +26,7 @@ import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.tls.RemotingTls;
+import io.flotilla.work.WholeStart;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -81,8 +82,13 @@ public final class KvClients {
    * @param contacts the first nodes to ask, as {@code host:port} of their actor systems
    * @param config overrides the defaults. The client uses {@code flotilla.kv}, and its actor system uses {@code flotilla.kv.client.system}
    * @throws IllegalArgumentException if there is no contact, a contact is not {@code host:port}, or a configured value is invalid
+   * @throws IllegalStateException if the thread is interrupted. Nothing is left running
    */
   public static CoordinationClient connect(List<String> contacts, Config config) {
+    return WholeStart.run("the client", () -> start(contacts, config), CoordinationClient::close);
+  }
+
+  private static CoordinationClient start(List<String> contacts, Config config) {
     Config withDefaults = OldKeys.translate(
         config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference()).resolve());
     KvSettings settings = KvSettings.from(withDefaults);
