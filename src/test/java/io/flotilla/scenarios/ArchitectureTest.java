@@ -91,7 +91,7 @@ class ArchitectureTest {
       .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..",
           "io.flotilla.kv.salvage")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
-          + "|RegistryState|JobsState|BackupNotes|PartialBackup)Machine");
+          + "|Application|RegistryState|JobsState|BackupNotes|PartialBackup)Machine");
 
   @ArchTest
   static final ArchRule THE_ORDER_OF_BACKUPS_NAMES_NO_SERVICE = classes().that().resideInAPackage("io.flotilla.backup.order")

@@ -62,11 +62,14 @@ public final class RegistryAdmin implements ClusterAdmin {
   private final RaftClock clock;
   private final ActorRef<GroupManager.Command> manager;
   private final Reachability reachability;
+  /** By group, the last failure of its state machine on this node. */
+  private final Function<String, Optional<String>> lastFailures;
   /** Whether the cluster is known to have left level 1. A level never falls. */
   private volatile boolean isRaised;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
-      ActorRef<GroupManager.Command> manager, Reachability reachability, RaftClock clock) {
+      ActorRef<GroupManager.Command> manager, Reachability reachability, RaftClock clock,
+      Function<String, Optional<String>> lastFailures) {
     this.system = system;
     this.directory = directory;
     this.actors = actors;
@@ -78,6 +81,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.clock = clock;
     this.manager = manager;
     this.reachability = reachability;
+    this.lastFailures = lastFailures;
   }
 
   private RegistryAdmin(RegistryAdmin other, OptionalLong asOf) {
@@ -92,6 +96,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.clock = other.clock;
     this.manager = other.manager;
     this.reachability = other.reachability;
+    this.lastFailures = other.lastFailures;
   }
 
   @Override
@@ -296,6 +301,7 @@ public final class RegistryAdmin implements ClusterAdmin {
         }
       });
       hosted.failures().forEach((groupId, failure) -> reasons.put(groupId, failure.reason()));
+      reasons.replaceAll((groupId, reason) -> lastFailures.apply(groupId).map(last -> reason + "; " + last).orElse(reason));
       // A replica that still recovers knows no leader either, but its group lacks its vote.
       boolean allRun = statuses.stream().allMatch(status -> status.filter(ReplicaStatus::isRunning).isPresent());
       boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();

@@ -154,7 +154,7 @@ public final class NodeCore {
     add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
-        manager, reachability, node.clock());
+        manager, reachability, node.clock(), services::lastFailureOf);
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
     return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);

@@ -86,6 +86,11 @@ public interface Service {
     return List.of();
   }
 
+  /** The last failure of the group's state machine on this node. {@code /readyz} shows it while the replica is not ready. */
+  default Optional<String> lastFailureOf(String groupId) {
+    return Optional.empty();
+  }
+
   /** Releases what does not end with the node's actors, such as ports and threads. The replicas still run meanwhile. */
   default CompletionStage<?> stop() {
     return CompletableFuture.completedFuture(null);

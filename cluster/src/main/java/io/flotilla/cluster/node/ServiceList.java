@@ -111,6 +111,10 @@ final class ServiceList {
     return services.stream().flatMap(service -> service.whyNotReady().stream()).toList();
   }
 
+  Optional<String> lastFailureOf(String groupId) {
+    return services.stream().flatMap(service -> service.lastFailureOf(groupId).stream()).findFirst();
+  }
+
   /** Stops one service after the other, the latest first. A failure is logged, and does not keep the others running. */
   CompletionStage<?> stop() {
     CompletionStage<?> stopped = CompletableFuture.completedFuture(null);

@@ -87,7 +87,8 @@ class RegistryAdminTest {
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
     GroupClient leveled = request -> Arrays.equals(request.payload(), LevelProtocol.query())
         ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
-    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, leveled, "n1", manager, _ -> isReachable, RaftClock.system());
+    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, leveled, "n1", manager, _ -> isReachable, RaftClock.system(),
+        _ -> Optional.empty());
   }
 
   private GroupReply levelReply() {

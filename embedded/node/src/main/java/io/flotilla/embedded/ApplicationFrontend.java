@@ -20,11 +20,13 @@ import io.flotilla.node.ServiceFrontend;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.StateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Props;
 
@@ -35,21 +37,24 @@ final class ApplicationFrontend implements ServiceFrontend {
 
   private record Running(NodeContext node, MachineService machines, CoordinationClient client) {}
 
-  private final Map<String, Supplier<? extends StateMachine>> machines;
+  private final Map<String, Supplier<? extends StateMachine>> machines = new HashMap<>();
   private final Set<String> retired;
+  private final ContextLoader loader;
+  private final MachineFailures failures = new MachineFailures();
   private final OpenCalls calls = new OpenCalls();
   private final CompletableFuture<Running> running = new CompletableFuture<>();
 
-  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> machines, Set<String> retired) {
-    this.machines = Map.copyOf(machines);
+  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> factories, Set<String> retired, ContextLoader loader) {
     this.retired = Set.copyOf(retired);
+    this.loader = loader;
+    factories.forEach((name, factory) -> machines.put(name, () -> new ApplicationMachine(name, factory, loader, failures)));
   }
 
   /** The application gets a client of its own, so that closing it does not affect the REST API. */
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvSettings settings = KvSettings.from(node.system().settings().config());
-    Callbacks callbacks = new Callbacks(node);
+    Callbacks callbacks = new Callbacks(node, loader);
     GroupClient groups = callbacks.offLoops(node.groupsForClients());
     KvClient store = new Store(KvClients.inNode(groups, node.directory(), settings, node.time(), node.newRandom()),
         () -> new AdmittedRegisters(node.admission(),
@@ -59,7 +64,7 @@ final class ApplicationFrontend implements ServiceFrontend {
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
     MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
     running.complete(new Running(node, service, client));
-    return new Started(List.of(service), List.of());
+    return new Started(List.of(service, failures), List.of());
   }
 
   CoordinationClient client() {
@@ -67,7 +72,17 @@ final class ApplicationFrontend implements ServiceFrontend {
   }
 
   MachineGroup group(String name) {
-    return new MachineGroup(running.join().machines().client(name), calls, MachineGroup.DEFAULT_TIMEOUT);
+    return new MachineGroup(running.join().machines().client(name), calls, virtualThreads(),
+        reason -> failures.explain(name, reason), MachineGroup.DEFAULT_TIMEOUT);
+  }
+
+  /** For results whose callbacks may block. */
+  Executor virtualThreads() {
+    return loader.on(Thread::startVirtualThread);
+  }
+
+  MachineFailures failures() {
+    return failures;
   }
 
   /** See {@link FlotillaNode#deleteGroup}. */

@@ -2,7 +2,7 @@ package io.flotilla.embedded;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.node.NodeContext;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -11,17 +11,17 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * passes them all on. So they keep their order, and callbacks that block take only one of the node's other threads.
  */
 final class Callbacks {
-  private final ActorRef<Runnable> actor;
+  private final Executor executor;
 
-  Callbacks(NodeContext node) {
+  Callbacks(NodeContext node, ContextLoader loader) {
     Behavior<Runnable> runEach = Behaviors.receiveMessage(task -> {
       task.run();
       return Behaviors.same();
     });
-    actor = node.spawn(runEach, "application-callbacks");
+    executor = loader.on(node.spawn(runEach, "application-callbacks")::tell);
   }
 
   GroupClient offLoops(GroupClient groups) {
-    return request -> groups.send(request).whenCompleteAsync((_, _) -> { }, actor::tell);
+    return request -> groups.send(request).whenCompleteAsync((_, _) -> { }, executor);
   }
 }

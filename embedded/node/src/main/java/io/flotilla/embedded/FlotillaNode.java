@@ -10,6 +10,7 @@ import io.flotilla.node.NodeSettings;
 import io.flotilla.node.RunningNode;
 import io.flotilla.persistence.DataDirectory;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.work.WholeStart;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class FlotillaNode implements AutoCloseable {
       } finally {
         running.stopped().thenRun(folder::close); // A node that has not stopped in time may still write.
       }
-    }, Thread::startVirtualThread);
+    }, application.virtualThreads()).thenApply(failure -> failure.map(application.failures()::explain));
   }
 
   /**
@@ -123,7 +124,10 @@ public final class FlotillaNode implements AutoCloseable {
     long startNanos = System.nanoTime();
     for (List<String> reasons = whyNotReady(); !reasons.isEmpty() && isWorthIt.getAsBoolean(); reasons = whyNotReady()) {
       throwIfEnded();
-      if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0 || Thread.currentThread().isInterrupted()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new IllegalStateException("%s is not ready: %s; the wait was interrupted".formatted(id(), String.join("; ", reasons)));
+      }
+      if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
         throw new IllegalStateException("%s is not ready: %s".formatted(id(), String.join("; ", reasons)));
       }
       end.copy().completeOnTimeout(Optional.empty(), LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS).join();
@@ -233,26 +237,24 @@ public final class FlotillaNode implements AutoCloseable {
      * yet, so this returns once its ports are open: see {@link FlotillaNode#awaitReady}. After an exception, nothing is left running.
      *
      * @throws IllegalArgumentException if a setting is wrong, or a port is in use. The message has the key or port, and the rule
-     * @throws IllegalStateException if the folder cannot be used, it has a replica of a machine that was not added, or the time is up
+     * @throws IllegalStateException if the folder cannot be used, it has a replica of a machine that was not added, the time is up,
+     *     or the thread is interrupted
      */
     public FlotillaNode start() {
+      ApplicationFrontend application = new ApplicationFrontend(machines, retired, ContextLoader.ofCaller());
       // Pekko and its configuration find classes and defaults through this loader. A pool's thread may have another one.
-      Thread thread = Thread.currentThread();
-      ClassLoader callers = thread.getContextClassLoader();
-      thread.setContextClassLoader(FlotillaNode.class.getClassLoader());
-      try {
-        return awaitStart(launch());
-      } finally {
-        thread.setContextClassLoader(callers);
-      }
+      return ContextLoader.FLOTILLA.call(() ->
+          awaitStart(WholeStart.run("the node", () -> launch(application), FlotillaNode::crash)));
     }
 
-    private FlotillaNode launch() {
-      ApplicationFrontend application = new ApplicationFrontend(machines, retired);
+    /** Returns once the node's ports are open, or it has ended. */
+    private FlotillaNode launch(ApplicationFrontend application) {
       NodeSettings settings = EmbeddedConfig.read(config, pekko, application);
       ListeningPorts.check(settings);
       try {
-        return new FlotillaNode(settings, application, DataDirectory.open(settings.folder(), settings.self().id()));
+        FlotillaNode node = new FlotillaNode(settings, application, DataDirectory.open(settings.folder(), settings.self().id()));
+        CompletableFuture.anyOf(node.running.started().toCompletableFuture(), node.end).join();
+        return node;
       } catch (DataDirectory.RefusedException | UncheckedIOException refused) {
         throw new IllegalStateException(refused.getMessage(), refused);
       }
@@ -260,7 +262,6 @@ public final class FlotillaNode implements AutoCloseable {
 
     private FlotillaNode awaitStart(FlotillaNode node) {
       try {
-        CompletableFuture.anyOf(node.running.started().toCompletableFuture(), node.end).join();
         node.throwIfEnded();
         node.awaitReadyWhile(node.application::isAlone, startTimeout);
         return node;

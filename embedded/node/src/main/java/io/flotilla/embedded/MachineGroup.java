@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The replicas of one of the application's state machines. Commands, queries and replies may be any bytes. Thread-safe.
@@ -28,11 +30,16 @@ public final class MachineGroup {
 
   private final MachineClient client;
   private final OpenCalls calls;
+  private final Executor callbacks;
+  /** Adds the machine's last failure to the reason why a call has no reply. */
+  private final UnaryOperator<String> explain;
   private final Duration timeout;
 
-  MachineGroup(MachineClient client, OpenCalls calls, Duration timeout) {
+  MachineGroup(MachineClient client, OpenCalls calls, Executor callbacks, UnaryOperator<String> explain, Duration timeout) {
     this.client = client;
     this.calls = calls;
+    this.callbacks = callbacks;
+    this.explain = explain;
     this.timeout = timeout;
   }
 
@@ -41,7 +48,7 @@ public final class MachineGroup {
     if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException("timeout = %s: must be positive, and at most 10 minutes".formatted(timeout));
     }
-    return new MachineGroup(client, calls, timeout);
+    return new MachineGroup(client, calls, callbacks, explain, timeout);
   }
 
   /** Applies the command on all replicas. The node repeats it if a leader fails, and it is still applied only once. */
@@ -60,7 +67,7 @@ public final class MachineGroup {
    */
   public CompletableFuture<byte[]> propose(byte[] command, SessionStamp stamp) {
     Objects.requireNonNull(command, "command");
-    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF, CUT_OFF, MachineGroup::stampedReplyIn);
+    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF, CUT_OFF, this::stampedReplyIn);
   }
 
   /** Asks the leader's machine, which has applied every command that was acknowledged before. Waits while it answers "not yet". */
@@ -70,28 +77,30 @@ public final class MachineGroup {
   }
 
   private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result notSent, Result cutOff) {
-    return call(request, notSent, cutOff, MachineGroup::replyIn);
+    return call(request, notSent, cutOff, this::replyIn);
   }
 
   private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result notSent, Result cutOff,
       Function<Result, byte[]> reader) {
     return calls.make(request, () -> CompletableFuture.completedFuture(notSent), cutOff)
-        .thenApplyAsync(reader, Thread::startVirtualThread);
+        .thenApplyAsync(reader, callbacks);
   }
 
-  private static byte[] stampedReplyIn(Result result) {
+  private byte[] stampedReplyIn(Result result) {
     if (result instanceof Result.NotApplied(var detail, var isFull)) {
-      throw new MachineException(Outcome.UNKNOWN, detail + "; another call with this stamp may have been applied", isFull);
+      throw new MachineException(Outcome.UNKNOWN,
+          explain.apply(detail + "; another call with this stamp may have been applied"), isFull);
     }
     return replyIn(result);
   }
 
-  private static byte[] replyIn(Result result) {
+  private byte[] replyIn(Result result) {
     return switch (result) {
       case Result.Replied(var reply) -> reply;
-      case Result.NotApplied(var detail, var isFull) -> throw new MachineException(Outcome.NOT_APPLIED, detail, isFull);
+      case Result.NotApplied(var detail, var isFull) ->
+          throw new MachineException(Outcome.NOT_APPLIED, explain.apply(detail), isFull);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
-      case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
+      case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, explain.apply(detail));
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
       case Result.ReplyTooLarge(var detail) -> throw new MachineException(Outcome.REPLY_TOO_LARGE, detail);
     };

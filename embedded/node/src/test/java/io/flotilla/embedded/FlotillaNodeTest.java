@@ -161,7 +161,8 @@ class FlotillaNodeTest {
   void aFatalErrorEndsTheNodeAndNotTheJvm() {
     try (FlotillaNode node = Nodes.withCounter(config(""))) {
       assertFails(node.group("counter").propose(Counter.FATAL), Outcome.UNKNOWN, "may have been applied");
-      assertThatThrownBy(node.ended()::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("fatal error");
+      assertThatThrownBy(node.ended()::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("fatal error")
+          .hasMessageContaining("counter failed in apply: java.lang.NoClassDefFoundError: com/example/Missing");
     }
   }
 

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.kv.register.Registers;
 import io.flotilla.node.ListeningPorts;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,11 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node is a guest in the application's JVM. These tests look at the whole JVM, so nothing may run beside them. */
 @Isolated
@@ -86,6 +97,78 @@ class GuestTest {
       files.forEach(added::remove);
       return added;
     }, List.of());
+  }
+
+  /** Pekko keeps a cache in each thread that resolves an actor's path. So this thread makes each kind of call. */
+  @Test
+  @Tag("slow")
+  @Tag("clients")
+  void aClosedNodeAndAClosedClientLeaveNoActorSystemInTheHeap() throws Exception {
+    long before = actorSystemsInHeap();
+    useNodeAndClient();
+    Nodes.await(() -> Math.max(0, actorSystemsInHeap() - before), 0L);
+  }
+
+  private void useNodeAndClient() throws JMException {
+    try (FlotillaNode node = Nodes.withCounter(Nodes.config(folder, port, ""));
+        CoordinationClient remote = KvClients.connect(List.of("127.0.0.1:" + port), ConfigFactory.empty())) {
+      for (CoordinationClient client : List.of(node.client(), remote)) {
+        client.put("key", new byte[1]).toCompletableFuture().join();
+        Registers.of(client).get("site").toCompletableFuture().join();
+      }
+      assertThat(Nodes.count(node)).isZero();
+      assertThat(node.deleteGroup("other")).isFalse();
+      assertThat(actorSystemsInHeap()).isGreaterThanOrEqualTo(2);
+    }
+  }
+
+  /** The histogram begins with a full collection. Its columns are rank, instances, bytes and class. */
+  private static long actorSystemsInHeap() throws JMException {
+    String histogram = (String) ManagementFactory.getPlatformMBeanServer().invoke(
+        new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
+        new Object[] {new String[0]}, new String[] {String[].class.getName()});
+    return histogram.lines().filter(line -> line.endsWith(".ActorSystemImpl"))
+        .mapToLong(line -> Long.parseLong(line.strip().split(" +", -1)[1])).sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flotilla-scheduler", "flotilla-loop"})
+  @Tag("slow")
+  @Tag("clients")
+  void anInterruptedStartLeavesNothing(String newThread) throws Exception {
+    Config config = Nodes.config(folder, port, "");
+    interruptAt(newThread, () -> Nodes.withCounter(config));
+
+    try (FlotillaNode node = Nodes.withCounter(config)) {
+      assertThat(Nodes.count(node)).isZero();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("clients")
+  void anInterruptedStartOfAClusterClientLeavesNothing() throws Exception {
+    interruptAt("flotilla-client-scheduler", () -> KvClients.connect(List.of("127.0.0.1:" + port), ConfigFactory.empty()));
+  }
+
+  /** Interrupts a start once it has created a thread with this name. Tries again if the start was faster. */
+  private static void interruptAt(String newThread, Callable<AutoCloseable> start) throws Exception {
+    Set<Thread> threads = Thread.getAllStackTraces().keySet();
+    FutureTask<AutoCloseable> result = new FutureTask<>(start);
+    Thread starter = Thread.ofPlatform().start(result);
+    while (starter.isAlive() && threadsBeyond(threads).stream().noneMatch(name -> name.startsWith(newThread))) {
+      starter.join(1);
+    }
+    starter.interrupt();
+    assertThat(starter.join(Nodes.LIMIT)).isTrue();
+    if (result.state() == Future.State.SUCCESS) {
+      result.resultNow().close();
+      interruptAt(newThread, start);
+      return;
+    }
+    assertThat(result.exceptionNow()).isInstanceOf(IllegalStateException.class).hasMessageContaining("interrupted");
+    assertThat(starter.isInterrupted()).isTrue();
+    Nodes.await(() -> threadsBeyond(threads), List.of());
   }
 
   private static List<String> threadsBeyond(Set<Thread> earlier) {
