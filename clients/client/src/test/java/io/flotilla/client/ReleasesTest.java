@@ -108,6 +108,21 @@ class ReleasesTest {
   }
 
   @Test
+  void closeReleasesTheHoldOfACacheEvenOnAnInterruptedThread() {
+    onRelease = inTurn(request -> request.reply(200, "{\"held\":true,\"ttlMillis\":60000}"), request -> {
+      released.complete(null);
+      request.reply(200, "{\"released\":true}");
+    });
+    Flotilla caching = cluster.client(cluster.node(request ->
+        (request.target().contains("wait=") ? SILENT : onRelease).answer(request)).url());
+    caching.cache("a/");
+    Thread.currentThread().interrupt();
+    caching.close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(released).isDone();
+  }
+
+  @Test
   void closeEndsWithoutTheStoreAndLeavesTheWaitUnknown() {
     onRelease = SILENT;
     CompletableFuture<Lock> wait = lock("taken", Kind.OWN_LEASE);
