@@ -29,15 +29,16 @@ spec:
                 - sh
                 - -ec
                 - |
-                  /opt/flotilla/bin/flotilla backup create "$REPOSITORY" --cacert /etc/flotilla/ca.crt
-                  /opt/flotilla/bin/flotilla backup prune "$REPOSITORY" --keep-daily 7 --keep-weekly 4
+                  /opt/flotilla/bin/flotilla backup create "$REPOSITORY" --key-file /etc/flotilla-backup/backup.key \
+                    --cacert /etc/flotilla/ca.crt
+                  /opt/flotilla/bin/flotilla backup prune "$REPOSITORY" --key-file /etc/flotilla-backup/backup.key \
+                    --keep-daily 7 --keep-weekly 4
               envFrom:
                 - secretRef: { name: flotilla-backup }
               env:
                 - name: NAMESPACE
                   valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
                 - { name: FLOTILLA_ENDPOINT, value: "https://flotilla-api.$(NAMESPACE).svc:8080" }
-                - { name: FLOTILLA_BACKUP_KEY_FILE, value: /etc/flotilla-backup/backup.key }
               resources:
                 requests: { cpu: "1", memory: 512Mi }
                 limits: { memory: 512Mi }
