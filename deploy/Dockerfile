@@ -1,11 +1,16 @@
 # Build it in the unpacked archive: docker build -f deploy/Dockerfile -t flotilla:1.3.0 .
-FROM eclipse-temurin:25-jre
-
+FROM eclipse-temurin:25-jre AS files
 COPY bin /opt/flotilla/bin
 COPY conf /opt/flotilla/conf
 COPY lib /opt/flotilla/lib
 COPY licenses /opt/flotilla/licenses
 COPY LICENSE /opt/flotilla/LICENSE
+# COPY keeps the modes, so files that were unpacked with umask 077 would be readable only by root.
+# This is a separate stage, because otherwise the image would contain each file twice.
+RUN chmod -R a+rX /opt/flotilla
+
+FROM eclipse-temurin:25-jre
+COPY --from=files /opt/flotilla /opt/flotilla
 RUN ln -s /opt/flotilla/bin/flotilla /usr/local/bin/flotilla && install -d -o 10001 -g 10001 /var/lib/flotilla
 
 # A numeric UID, so that Kubernetes can verify that the user is not root.

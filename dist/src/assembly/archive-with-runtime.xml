@@ -7,12 +7,12 @@
   <fileSets>
     <fileSet>
       <directory>target/content</directory><outputDirectory>flotilla-${project.version}</outputDirectory>
-      <excludes><exclude>bin/*</exclude></excludes>
+      <excludes><exclude>bin/*</exclude><exclude>deploy/update-pods</exclude></excludes>
       <fileMode>0644</fileMode><directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>target/content</directory><outputDirectory>flotilla-${project.version}</outputDirectory>
-      <includes><include>bin/*</include></includes>
+      <includes><include>bin/*</include><include>deploy/update-pods</include></includes>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>

@@ -10,11 +10,13 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.node.Variables;
+import io.flotilla.scenarios.cluster.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,23 @@ class DeployFilesTest {
   void theImageIsNotRootAndRefusesToStartWithoutTls() {
     assertThat(image.argumentsOf("USER")).singleElement().asString().matches("[1-9]\\d*:[1-9]\\d*");
     assertThatThrownBy(() -> settingsWith(Map.of("FLOTILLA_NODE_ID", "n1"))).hasMessageContaining("must be a loopback address");
+  }
+
+  /** COPY keeps the modes of the files, and makes root their owner. */
+  @Test
+  void theUserOfTheImageCanUseFilesThatWereUnpackedWithUmask077(@TempDir Path folder) throws Exception {
+    String modeChanges = image.argumentsOf("RUN").stream().filter(command -> command.startsWith("chmod "))
+        .map(command -> command.replace(" /", " ./")).collect(Collectors.joining("\n"));
+
+    Cli.Result unusable = Cli.run(new ProcessBuilder("sh", "-ec", """
+        umask 077
+        mkdir -p opt/flotilla/bin opt/flotilla/lib
+        (cd opt/flotilla && touch bin/flotilla lib/node.jar && chmod u+x bin/flotilla)
+        %s
+        find opt/flotilla ! -perm -004 -o -perm -100 ! -perm -001
+        """.formatted(modeChanges)).directory(folder.toFile()));
+
+    assertThat(unusable).isEqualTo(new Cli.Result(0, "", ""));
   }
 
   @Test

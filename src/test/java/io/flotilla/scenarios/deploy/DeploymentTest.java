@@ -57,11 +57,16 @@ class DeploymentTest {
     assertThat(result.err()).doesNotContain(units);
   }
 
+  @Test
+  void theScriptForKubernetesIsExecutable() {
+    assertThat(installation.home().resolve("deploy/update-pods")).isExecutable();
+  }
+
   /** The option MaxRAM stands for the container's memory limit. */
   @Test
   void theImageRunsANodeWithoutAFileAndWithHalfOfItsMemoryAsHeap() throws Exception {
     Image image = Image.read();
-    assertThat(image.argumentsOf("COPY"))
+    assertThat(image.argumentsOf("COPY")).filteredOn(copy -> !copy.startsWith("--from="))
         .allSatisfy(copy -> assertThat(installation.home().resolve(copy.split(" ", -1)[0])).exists());
     Map<String, String> variables = Map.of("FLOTILLA_INSECURE", "on", "FLOTILLA_NODE_ID", "n1",
         "FLOTILLA_CLUSTER_INITIAL_NODES", "n1=127.0.0.1:7355", "FLOTILLA_LOG_FORMAT", "json", "FLOTILLA_PASWORD", "swordfish");
