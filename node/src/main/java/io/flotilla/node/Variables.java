@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,8 +21,10 @@ import java.util.regex.Pattern;
 public final class Variables {
   /** The variables of the launcher, of the command line and of the build. */
   static final Pattern OF_OTHER_PROGRAMS =
-      Pattern.compile("FLOTILLA_(NODE_OPTIONS|ENDPOINT|ACCESS_TOKEN|BACKUP_KEY_FILE|TOKEN|LEASE|REQUIRE_.*)");
+      Pattern.compile("FLOTILLA_(NODE_OPTIONS|ENDPOINT|ACCESS_TOKEN|BACKUP_KEY_FILE|S3_ADDRESSING_STYLE|TOKEN|LEASE|REQUIRE_.*)");
 
+  /** The variables that turn on access control, TLS or SASL. A password may be empty on purpose. */
+  private static final Pattern OF_SECURITY = Pattern.compile("FLOTILLA_(ACCESS|\\w+_TLS_\\w+(?<!PASSWORD)|\\w+_SASL_USERS)");
   /** For a service named flotilla-http, Kubernetes sets FLOTILLA_HTTP_PORT to such a value. */
   private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://.*");
   /** A file of variables with CRLF leaves this in a value, and so does a secret that was written by echo. */
@@ -30,12 +34,15 @@ public final class Variables {
   private final SortedMap<String, String> values = new TreeMap<>();
   /** All keys by the names of their variables. Empty without values, because reading them would delay a command. */
   private final SortedMap<String, String> keys = new TreeMap<>();
+  private final SortedSet<String> emptySecurityVariables = new TreeSet<>();
 
   public Variables(Map<String, String> environment) {
     environment.forEach((name, given) -> {
       String value = LINE_END.matcher(given).replaceFirst("");
       if (name.startsWith("FLOTILLA_") && !OF_OTHER_PROGRAMS.matcher(name).matches() && !value.isEmpty()) {
         values.put(name, value);
+      } else if (value.isEmpty() && OF_SECURITY.matcher(name).matches()) {
+        emptySecurityVariables.add(name);
       }
     });
     if (!values.isEmpty()) {
@@ -103,6 +110,9 @@ public final class Variables {
         warnings.add("The variable %s has no effect, because no setting has this name%s".formatted(name,
             UnknownKeys.similarTo(name, keys.keySet()).map(meant -> ". Did you mean " + meant + "?").orElse("")));
       }
+    }
+    for (String name : emptySecurityVariables) {
+      warnings.add("The variable %s is empty, so it turns on no protection. Give it a value, or unset it".formatted(name));
     }
     return warnings;
   }

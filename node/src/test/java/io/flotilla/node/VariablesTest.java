@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VariablesTest {
   private static final Config NOTHING = ConfigFactory.empty();
@@ -105,6 +106,16 @@ class VariablesTest {
             + "Did you mean FLOTILLA_HTTP_TLS_PASSWORD?",
         "The variable FLOTILLA_PORT is ignored, because it is the link of a Kubernetes service",
         "The variable FLOTILLA_SERVICE_HOST has no effect, because no setting has this name");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FLOTILLA_ACCESS", "FLOTILLA_HTTP_TLS_CERTIFICATE", "FLOTILLA_REMOTING_TLS_KEY_STORE",
+      "FLOTILLA_ETCD_TLS_CLIENT_CA", "FLOTILLA_ZOOKEEPER_SASL_USERS"})
+  void anEmptyVariableOfSecurityWarns(String name) {
+    Variables variables = new Variables(Map.of(name, "\n", "FLOTILLA_HTTP_HOST", "", "FLOTILLA_HTTP_TLS_PASSWORD", ""));
+
+    assertThat(variables.warnings(NOTHING)).singleElement().asString().startsWith("The variable " + name + " is empty");
+    assertThat(variables.config().isEmpty()).isTrue();
   }
 
   @Test
