@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.age.AgeKey;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
@@ -13,12 +14,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +56,7 @@ class BackupCreateTest {
   }
 
   /** The node sends only half of the body in its first responses. */
-  private int create(int status, byte[] body, int brokenResponses) throws IOException {
+  private int create(int status, byte[] body, int brokenResponses, String... options) throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext("/", exchange -> {
       requests.add(exchange.getRequestURI().toString());
@@ -65,13 +68,25 @@ class BackupCreateTest {
       exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
       exchange.close();
     });
-    return create();
+    return create(options);
   }
 
-  private int create() {
+  private int create(String... options) {
     node.start();
-    return cli.run("backup", "create", folder.resolve("shop.gz").toString(),
+    Stream<String> command = Stream.of("backup", "create", folder.resolve("shop.gz").toString(),
         "--endpoint", "http://127.0.0.1:" + node.getAddress().getPort());
+    return cli.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--keys-only, It is not encrypted.", "--key-file KEY, It is encrypted.",
+      "--json, \"encrypted\":false", "--json --key-file KEY, \"encrypted\":true"})
+  void theResultSaysWhetherTheBackupIsEncrypted(String options, String said) throws IOException {
+    String key = Files.writeString(folder.resolve("key"), AgeKey.newKeyFile()).toString();
+    String[] words = Stream.of(options.split(" ")).map(word -> word.replace("KEY", key)).toArray(String[]::new);
+
+    assertThat(create(200, wholeBackup(), 0, words)).as(cli.err()).isZero();
+    assertThat(cli.out()).contains(said);
   }
 
   /** A node of 1.1.0 refuses the field {@code lacks} with 400, and a cluster at level 3 with 409. */

@@ -103,6 +103,7 @@ class SalvageCommandTest {
     Path key = Files.writeString(root.resolve("key"), AgeKey.newKeyFile());
     Path base = root.resolve("base.gz.age");
     assertThat(salvage(base, folder, "--key-file", key)).as(flotilla.err()).isZero();
+    assertThat(flotilla.out()).contains("It is encrypted.");
     flipByte(folder.resolve(SNAPSHOT_OF_G3), 100);
     assertRefused("is encrypted", rescued, folder, "--base", base);
 

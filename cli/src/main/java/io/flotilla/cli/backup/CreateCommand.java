@@ -1,5 +1,7 @@
 package io.flotilla.cli.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.contents.Contents;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.create.NewBackup;
@@ -8,6 +10,7 @@ import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.PackWriter;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
+import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.TerminalContext;
@@ -108,14 +111,14 @@ final class CreateCommand implements Callable<Integer> {
   private Contents intoFile(NewBackup backup) throws IOException {
     Path file = places.fileAt(place);
     Contents contents = backup.intoFile(file, places.encryption());
-    out().println(json ? contents.toJson() : "%s has %s.".formatted(InputFile.nameOf(file), contents.describe()));
+    report(out(), contents.toJson(), "%s has %s.".formatted(InputFile.nameOf(file), contents.describe()));
     return contents;
   }
 
   private Contents intoPipe(NewBackup backup) throws IOException {
     try (OutputStream pipe = new FileOutputStream(FileDescriptor.out)) {
       Contents contents = backup.intoStream(pipe, places.encryption());
-      err().println(json ? contents.toJson() : "Wrote %s.".formatted(contents.describe()));
+      report(err(), contents.toJson(), "Wrote %s.".formatted(contents.describe()));
       return contents;
     }
   }
@@ -136,15 +139,29 @@ final class CreateCommand implements Callable<Integer> {
       }
     });
     Manifest manifest = created.manifest();
-    out().println(json ? ListCommand.jsonOf(manifest) : "Backup %s has %s. It has added %s to %s."
+    report(out(), ListCommand.jsonOf(manifest), "Backup %s has %s. It has added %s to %s."
         .formatted(manifest.id(), manifest.contents(), Quantities.bytes(manifest.writtenBytes()), storage));
     return created.contents();
   }
 
+  private void report(PrintWriter target, ObjectNode fields, String text) throws IOException {
+    Encryption encryption = places.encryption();
+    target.println(json ? fields.put("encrypted", encryption.isOn()) : text + " " + KeyOption.describe(encryption));
+  }
+
   private static boolean isInDataFolder(Path root) throws IOException {
     Path existing = Stream.iterate(root.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst().orElseThrow();
-    return Stream.iterate(existing.toRealPath(), Objects::nonNull, Path::getParent).anyMatch(folder ->
-        Files.exists(folder.resolve(LocalToken.FILE)) || Files.exists(folder.resolve("n1").resolve(LocalToken.FILE)));
+    return Stream.iterate(existing.toRealPath(), Objects::nonNull, Path::getParent)
+        .anyMatch(folder -> isOfNode(folder) || isOfLocalCluster(folder));
+  }
+
+  private static boolean isOfNode(Path folder) {
+    return Files.exists(folder.resolve(LocalToken.FILE));
+  }
+
+  /** The name of the plan is not enough, because other programs use it too. */
+  private static boolean isOfLocalCluster(Path folder) {
+    return Files.exists(folder.resolve(ClusterPlan.NAME)) && isOfNode(folder.resolve("n1"));
   }
 
   private static CommandFailedException inside(Storage storage) {

@@ -59,4 +59,9 @@ final class KeyOption {
   Encryption encryption() throws IOException {
     return key().<Encryption>map(key -> key).orElse(Encryption.NONE);
   }
+
+  /** Ends the report about a new backup, so that a key that did not reach the command is noticed. */
+  static String describe(Encryption encryption) {
+    return encryption.isOn() ? "It is encrypted." : "It is not encrypted.";
+  }
 }

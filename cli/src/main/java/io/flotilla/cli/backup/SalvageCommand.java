@@ -94,7 +94,7 @@ final class SalvageCommand implements Callable<Integer> {
       }
       BackupSummary summary = file.commit(new TerminalContext(err));
       rescue.describe().forEach(out::println);
-      out.printf("%nWrote %s: %s.%n", target, Summaries.describe(summary));
+      out.printf("%nWrote %s: %s. %s%n", target, Summaries.describe(summary), KeyOption.describe(key.encryption()));
       out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + quoted(target)
           + (key.encryption().isOn() ? " --key-file KEY" : ""));
     }
