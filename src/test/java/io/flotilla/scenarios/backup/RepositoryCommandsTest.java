@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("tools")
 class RepositoryCommandsTest {
+  private static final String DOMAIN = "flotilla.files.s3.domain=store.test";
+
   @TempDir
   private Path folder;
 
@@ -26,7 +28,7 @@ class RepositoryCommandsTest {
 
   @Test
   void aBackupAtAnotherStoreBringsBackPartsAndWholeClusters() throws Exception {
-    try (FilesCluster store = FilesCluster.start(folder.resolve("store"), 1, LocalCluster.PATIENT)) {
+    try (FilesCluster store = FilesCluster.start(folder.resolve("store"), 1, LocalCluster.PATIENT, DOMAIN)) {
       functions = """
           run() { ./flotilla "$@" 2>&1 || echo "status $?"; }
           far() { AWS_SHARED_CREDENTIALS_FILE=${KEYS:-store}/s3-credentials run "$@" --s3-endpoint %s; }
@@ -34,6 +36,8 @@ class RepositoryCommandsTest {
       try (FilesCluster shop = FilesCluster.start(folder.resolve("shop"), 1, LocalCluster.PATIENT)) {
         save();
         restoreParts(shop);
+        saveWithBucketInHostName(store);
+        saveNextToDataFolder();
       }
       foundAgain();
     }
@@ -58,6 +62,23 @@ class RepositoryCommandsTest {
         """)).containsSubsequence("Imported 1 row", "4 objects", "InvalidAccessKeyId", "status 1", "lies inside the cluster", "status 1",
         "is intact", "The last backup is from", "standard input is intact", "lacks the files",
         "and lacks the files and the S3 keys. The last complete one is from");
+  }
+
+  private void saveWithBucketInHostName(FilesCluster store) throws Exception {
+    assertThat(script("""
+        echo 127.0.0.1 backups.store.test > hosts
+        export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=hosts FLOTILLA_S3_ADDRESSING_STYLE=virtual
+        export AWS_SHARED_CREDENTIALS_FILE=store/s3-credentials
+        run backup create s3://backups/hosted --data shop --s3-endpoint http://store.test:%d
+        far backup verify s3://backups/hosted
+        """.formatted(store.endpoint("n1").getPort()))).containsSubsequence("It is not encrypted.", "is intact");
+  }
+
+  private void saveNextToDataFolder() throws Exception {
+    assertThat(script("""
+        mkdir -p srv/n1; cp shop/n1/access-token srv/n1
+        for place in srv srv/n1 shop; do run backup create $place/backups/ --without files --data shop; done
+        """)).containsSubsequence("to srv/backups.", "srv/n1/backups lies inside", "shop/backups lies inside");
   }
 
   private void restoreParts(FilesCluster shop) throws Exception {

@@ -6,7 +6,7 @@ import io.flotilla.backup.repository.EncryptedStorage;
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
-import io.flotilla.cli.files.S3Options;
+import io.flotilla.cli.files.CaOption;
 import io.flotilla.cli.files.S3Storage;
 import io.flotilla.os.UserPaths;
 import io.flotilla.signer.S3Endpoint;
@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,7 +31,8 @@ public final class PlaceOptions {
           + "$AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and its region from $AWS_REGION")
   private List<URI> endpoints = List.of();
 
-  @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the CA certificates to trust for that store")
+  @Option(names = "--s3-cacert", paramLabel = "FILE",
+      description = "PEM file of the CA certificates to trust for that store (default: $" + CaOption.VARIABLE + ")")
   private Path authorities;
 
   @Mixin
@@ -79,7 +79,7 @@ public final class PlaceOptions {
     return repository;
   }
 
-  private Optional<SSLContext> trusted() {
-    return S3Options.trusting(Optional.ofNullable(authorities), spec.commandLine());
+  private CaOption trusted() {
+    return CaOption.read("--s3-cacert", Optional.ofNullable(authorities), spec.commandLine());
   }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 
 /** A client of one etcd's JSON gateway. */
 final class JsonGateway implements AutoCloseable {
@@ -88,6 +89,9 @@ final class JsonGateway implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("stopped");
+    } catch (SSLHandshakeException untrusted) {
+      throw failure("no secure connection (%s); --etcd-cacert specifies the CA certificates to trust"
+          .formatted(untrusted.getMessage()));
     } catch (IOException unreachable) {
       throw failure(unreachable instanceof ConnectException
           ? "it refuses the connection, or its host is unknown"

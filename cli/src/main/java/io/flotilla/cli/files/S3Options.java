@@ -5,23 +5,19 @@ import io.flotilla.cli.common.Retries;
 import io.flotilla.signer.S3Endpoint;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Interruption;
-import io.flotilla.tls.TlsFiles;
-import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options that select an S3 store. */
-public final class S3Options {
+final class S3Options {
   /** What a command does with the store. */
   interface Work {
     void run(StoreCalls store) throws IOException, InterruptedException;
@@ -37,7 +33,8 @@ public final class S3Options {
       description = "data folder of a local cluster, with its key in s3-credentials (default: ${DEFAULT-VALUE})")
   private Path data;
 
-  @Option(names = "--cacert", paramLabel = "FILE", description = "PEM file of the CA certificates to trust for HTTPS")
+  @Option(names = "--cacert", paramLabel = "FILE",
+      description = "PEM file of the CA certificates to trust for HTTPS (default: $" + CaOption.VARIABLE + ")")
   private Path authorities;
 
   @Option(names = "--timeout", converter = EndpointOptions.Seconds.class, defaultValue = "30", paramLabel = "SECONDS",
@@ -51,7 +48,9 @@ public final class S3Options {
   int run(Work work) throws IOException, InterruptedException {
     boolean isDataNamed = spec.commandLine().getParseResult().hasMatchedOption("--data");
     S3Target target = new S3Target.Search(endpoints, data, isDataNamed, System.getenv()).find();
-    try (S3Transport transport = new S3Transport(target, trusted(), timeout, Retries.USUAL_LIMIT, spec.commandLine().getErr())) {
+    CaOption trusted = CaOption.read("--cacert", Optional.ofNullable(authorities), spec.commandLine());
+    S3Route route = S3Route.to(target.endpoints(), trusted, System.getenv());
+    try (S3Transport transport = new S3Transport(target, route, timeout, Retries.USUAL_LIMIT, spec.commandLine().getErr())) {
       return Interruption.reaching(() -> {
         work.run(new StoreCalls(transport));
         return 0;
@@ -63,19 +62,6 @@ public final class S3Options {
   void require(boolean holds, String rule) {
     if (!holds) {
       throw new ParameterException(spec.commandLine(), rule);
-    }
-  }
-
-  private Optional<SSLContext> trusted() {
-    return trusting(Optional.ofNullable(authorities), spec.commandLine());
-  }
-
-  /** Reads the file of an option with the certificates to trust. */
-  public static Optional<SSLContext> trusting(Optional<Path> authorities, CommandLine command) {
-    try {
-      return authorities.map(file -> new TlsFiles(new TlsSettings("", "", file.toString(), false)).context());
-    } catch (IllegalArgumentException unusable) {
-      throw new ParameterException(command, unusable.getMessage());
     }
   }
 }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine.TypeConversionException;
 
 /** A repository in a bucket of any S3 store. Drafts and copies lie in this machine's folder for temporary files. */
@@ -53,7 +52,7 @@ public final class S3Storage implements BucketStorage {
   }
 
   /** Unlike the commands for files, it never uses the local cluster or its key. */
-  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted,
+  public static S3Storage open(String url, List<URI> endpoints, CaOption trusted,
       Map<String, String> environment, PrintWriter err) throws IOException {
     S3Url root;
     try {
@@ -65,7 +64,8 @@ public final class S3Storage implements BucketStorage {
       throw new CommandFailedException(root + ": specify its endpoint with --s3-endpoint or AWS_ENDPOINT_URL");
     }
     S3Target target = new S3Target.Search(endpoints, Path.of("/dev/null"), false, environment).find();
-    return new S3Storage(new S3Transport(target, trusted, MAX_SILENCE, Retries.USUAL_LIMIT, err), root, err);
+    S3Route route = S3Route.to(target.endpoints(), trusted, environment);
+    return new S3Storage(new S3Transport(target, route, MAX_SILENCE, Retries.USUAL_LIMIT, err), root, err);
   }
 
   public String bucket() {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -30,6 +29,7 @@ final class S3Transport implements AutoCloseable {
   private static final Duration BRIEF_SILENCE = Duration.ofSeconds(3);
 
   private final List<URI> nodes;
+  private final S3Route route;
   private final String region;
   private final RequestSigner signer;
   private final HttpClient.Builder builder;
@@ -41,15 +41,15 @@ final class S3Transport implements AutoCloseable {
   private volatile boolean hasReachedNode;
   private volatile int lastGoodNode;
 
-  S3Transport(S3Target target, Optional<SSLContext> trusted, Duration timeout, Duration retryLimit, PrintWriter err) {
+  S3Transport(S3Target target, S3Route route, Duration timeout, Duration retryLimit, PrintWriter err) {
+    this.route = route;
     this.timeout = timeout;
     this.retryLimit = retryLimit;
     this.err = err;
     nodes = target.endpoints();
     region = target.region();
     signer = new RequestSigner(target.key(), region);
-    builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-    trusted.ifPresent(builder::sslContext);
+    builder = route.newClient().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
     http = builder.build();
   }
 
@@ -127,11 +127,11 @@ final class S3Transport implements AutoCloseable {
       bodyHash = RequestSigner.hashOf(request.body());
     }
 
-    Optional<StoreResponse> tryEachNode() throws StoreRefusal, InterruptedException {
+    Optional<StoreResponse> tryEachNode() throws IOException, InterruptedException {
       int first = lastGoodNode;
       for (int i = 0; i < nodes.size(); i++) {
         int node = (first + i) % nodes.size();
-        Optional<StoreResponse> response = tryAt(nodes.get(node));
+        Optional<StoreResponse> response = tryAt(route.destinationOf(request, nodes.get(node)));
         if (response.isPresent()) {
           lastGoodNode = node;
           if (!response.get().isOk()) {
@@ -144,9 +144,10 @@ final class S3Transport implements AutoCloseable {
     }
 
     /** Empty after a failure that is worth a retry. */
-    private Optional<StoreResponse> tryAt(URI node) throws InterruptedException {
+    private Optional<StoreResponse> tryAt(S3Route.Destination node) throws InterruptedException {
       Map<String, String> headers = request.asAttempt(call, ++count).headers();
-      HttpRequest.Builder signed = signer.newRequest(request.method(), node, request.resource(), headers, bodyHash);
+      HttpRequest.Builder signed = signer.newRequest(request.method(), node.server(), node.resource(), headers, bodyHash);
+      node.proxy().flatMap(HttpsProxy::authorization).ifPresent(login -> signed.header("Proxy-Authorization", login));
       HttpClient used = http;
       try {
         StoreResponse response = new WatchedExchange().run(used, signed, request, maxSilence);
@@ -162,7 +163,9 @@ final class S3Transport implements AutoCloseable {
       } catch (ConnectException | HttpConnectTimeoutException _) {
         problem = node + " does not respond";
       } catch (SSLHandshakeException e) {
-        problem = "%s: no secure connection (%s); --cacert specifies the CA certificates to trust".formatted(node, e.getMessage());
+        problem = "%s: no secure connection (%s); %s".formatted(node, e.getMessage(), route.caAdvice());
+      } catch (TunnelRefusal refusal) {
+        problem = node + ": " + refusal.getMessage();
       } catch (IOException e) {
         if (e instanceof HttpTimeoutException) {
           replaceConnections(used);

@@ -57,6 +57,11 @@ record StoreRequest(String method, S3Url url, Map<String, String> query, Map<Str
     return url.path() + parameters;
   }
 
+  /** The same without the bucket, for a host name that contains it. */
+  String resourceInBucket() {
+    return resource().replaceFirst("/[^/?]*/?", "/");
+  }
+
   private static Map<String, String> with(Map<String, String> old, String name, String value) {
     Map<String, String> sorted = new TreeMap<>(old);
     sorted.put(name, value);

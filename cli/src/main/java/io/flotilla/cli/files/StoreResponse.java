@@ -10,6 +10,8 @@ import java.util.Set;
 /** A server's whole response. */
 record StoreResponse(int status, HttpHeaders headers, byte[] body) {
   private static final Set<String> TEMPORARY_CODES = Set.of("InternalError", "ServiceUnavailable", "SlowDown", "RequestTimeout");
+  /** With these codes, the stores of Alibaba and Tencent refuse a bucket in the path. */
+  private static final Set<String> PATH_STYLE_CODES = Set.of("SecondLevelDomainForbidden", "PathStyleDomainForbidden");
 
   /** Replaces an early 200 by the status that its body implies. A body that breaks off leaves the outcome unknown. */
   StoreResponse withStatusOfBody() throws IOException {
@@ -52,6 +54,9 @@ record StoreResponse(int status, HttpHeaders headers, byte[] body) {
   }
 
   private String adviceFor(ResponseXml error) {
+    if (PATH_STYLE_CODES.contains(error.text("Code"))) {
+      return "; set %s=virtual".formatted(S3Route.STYLE_VARIABLE);
+    }
     String region = headers.firstValue("x-amz-bucket-region").orElse(error.text("Region"));
     boolean isAboutRegion = Set.of("AuthorizationHeaderMalformed", "PermanentRedirect").contains(error.text("Code"));
     return isAboutRegion && !region.isEmpty() ? "; set AWS_REGION=%s, and use the endpoint of that region".formatted(region) : "";

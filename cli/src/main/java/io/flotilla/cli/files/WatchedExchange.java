@@ -41,13 +41,18 @@ final class WatchedExchange {
         signed.method(request.method(), watched(request.body())).build(), info -> onHead(info, request.range()));
     try {
       await(CompletableFuture.anyOf(hasRange, pending), maxSilence);
+      if (head == null) { // The JDK's client returns a proxy's 407 without calling the body's handler.
+        throw new TunnelRefusal(pending.get().statusCode());
+      }
       StoreResponse response = new StoreResponse(head.statusCode(), head.headers(), received.toByteArray());
       if (request.range().isPresent() && response.isOk()) {
         requireRange(request.range().get(), response);
       }
       return response;
     } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
+      throw failed.getCause() instanceof IOException cause
+          ? TunnelRefusal.recognize(cause)
+          : new IOException(failed.getCause());
     } finally {
       pending.cancel(true);
     }

@@ -16,6 +16,7 @@ import io.flotilla.backup.repository.SliceReader;
 import io.flotilla.backup.repository.Sweep;
 import io.flotilla.backup.restore.PieceUpload;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.files.CaOption;
 import io.flotilla.cli.files.MockStore;
 import io.flotilla.cli.files.MockStore.Habit;
 import io.flotilla.cli.files.S3Storage;
@@ -267,7 +268,8 @@ class BucketRepositoryTest {
   private void open(Habit... habits) throws IOException {
     node = new FakeFileNode();
     store = new MockStore(habits);
-    repository = new Repository(S3Storage.open("s3://backups/shop", List.of(), Optional.empty(), store.environment(), NOWHERE));
+    CaOption unset = new CaOption("--s3-cacert", Optional.empty());
+    repository = new Repository(S3Storage.open("s3://backups/shop", List.of(), unset, store.environment(), NOWHERE));
   }
 
   /** It shares no pack with earlier backups. */

@@ -18,7 +18,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +44,7 @@ class DeletionTest {
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", this::answer);
     server.start();
     URI node = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    try (S3Transport transport = new S3Transport(new S3Target(List.of(node, node), new ClientKey("a", "b"), "c"), Optional.empty(),
+    try (S3Transport transport = new S3Transport(new S3Target(List.of(node, node), new ClientKey("a", "b"), "c"), S3RouteTest.DIRECT,
         Duration.ofSeconds(30), Duration.ZERO, new PrintWriter(Writer.nullWriter()))) {
       var object = new StoreCalls.ListedObject(new S3Url("docs", key), 1, Instant.EPOCH, "listed");
       RmCommand.deleteAll(new StoreCalls(transport), List.of(object), new PrintWriter(Writer.nullWriter()));

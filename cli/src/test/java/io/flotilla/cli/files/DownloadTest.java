@@ -21,7 +21,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +45,7 @@ class DownloadTest {
     server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", DownloadTest::answer);
     server.start();
     S3Target target = new S3Target(List.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort())), new ClientKey("a", "b"), "c");
-    transport = new S3Transport(target, Optional.empty(), Duration.ofSeconds(30), Duration.ZERO, err);
+    transport = new S3Transport(target, S3RouteTest.DIRECT, Duration.ofSeconds(30), Duration.ZERO, err);
   }
 
   @AfterEach

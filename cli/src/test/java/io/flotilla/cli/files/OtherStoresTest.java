@@ -167,7 +167,7 @@ class OtherStoresTest {
   /** The endpoint counts as two nodes, so a request gets one retry without a pause. */
   private StoreCalls connect(Map<String, String> environment) throws IOException {
     S3Target target = new S3Target.Search(List.of(store.endpoint(), store.endpoint()), folder, false, environment).find();
-    transport = new S3Transport(target, Optional.empty(), Duration.ofSeconds(60), Duration.ZERO, QUIET);
+    transport = new S3Transport(target, S3RouteTest.DIRECT, Duration.ofSeconds(60), Duration.ZERO, QUIET);
     return new StoreCalls(transport);
   }
 
