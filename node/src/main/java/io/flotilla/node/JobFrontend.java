@@ -20,6 +20,7 @@ import io.flotilla.mapreduce.engine.TaskEnvironment;
 import io.flotilla.mapreduce.io.FileJobPlanner;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
+import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.objects.JobObjects;
@@ -66,10 +67,11 @@ final class JobFrontend implements ServiceFrontend {
   }
 
   /** A witness only forwards requests to the coordinator. */
-  private record Forwarding(MapReduceSettings settings, List<Path> jobFolders) implements ServiceFrontend {
+  private record Forwarding(MapReduceSettings settings, Duration maxWait, List<Path> jobFolders) implements ServiceFrontend {
     @Override
     public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
-      return new Started(List.of(), new JobRoutes(CoordinatorListener.start(node, settings), jobFolders, http.bodies()).routes());
+      JobClient client = CoordinatorListener.start(node, settings, maxWait);
+      return new Started(List.of(), new JobRoutes(client, jobFolders, http.bodies()).routes());
     }
   }
 
@@ -78,7 +80,7 @@ final class JobFrontend implements ServiceFrontend {
       return new Off();
     }
     JobFrontend frontend = new JobFrontend(config, files);
-    return isWitness ? new Forwarding(frontend.settings, frontend.jobFolders) : frontend;
+    return isWitness ? new Forwarding(frontend.settings, frontend.kv.requestTimeout(), frontend.jobFolders) : frontend;
   }
 
   private JobFrontend(Config config, Supplier<Optional<ObjectStore>> files) {
@@ -105,7 +107,7 @@ final class JobFrontend implements ServiceFrontend {
     JobPlanner planner = new FileJobPlanner(settings, runner.probe(new LocalJobProbe(settings, store, Jobs::builtIn)), store,
         new ShardAdmin(node.groups(), node.planner(), node.clock()), objects);
     JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node)), new JobMetrics(metrics));
-    return new Started(List.of(jobs), new JobRoutes(jobs.client(), jobFolders, http.bodies()).routes());
+    return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies()).routes());
   }
 
   private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store) {

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.actor;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.time.Duration;
@@ -7,19 +8,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/** Sends each request once to the current coordinator, without retries. The caller may safely repeat any request. */
+/** Sends each request to the current coordinator, and waits while there is none. The caller may safely repeat any request. */
 public final class ClusterJobClient implements JobClient {
   /** Longer than the coordinator waits before it answers a submission, and less than the 10 s that the command line waits for a response. */
   private static final Duration LIMIT = Duration.ofSeconds(4);
 
-  private final ActorSystem<?> system;
+  private final ClientTime time;
   private final KnownCoordinator coordinator;
+  private final Duration maxWait;
 
-  public ClusterJobClient(ActorSystem<?> system, KnownCoordinator coordinator) {
-    this.system = system;
+  /** A request is refused if no coordinator has taken it within {@code maxWait}. */
+  public ClusterJobClient(ClientTime time, KnownCoordinator coordinator, Duration maxWait) {
+    this.time = time;
+    this.maxWait = maxWait;
     this.coordinator = coordinator;
   }
 
@@ -44,8 +47,25 @@ public final class ClusterJobClient implements JobClient {
   }
 
   private CompletionStage<JobReply> ask(Function<ActorRef<JobReply>, CoordinatorProtocol> request) {
+    CompletableFuture<JobReply> result = new CompletableFuture<>();
+    askUntil(time.nanos() + maxWait.toNanos(), request, result);
+    return result;
+  }
+
+  private void askUntil(long deadlineNanos, Function<ActorRef<JobReply>, CoordinatorProtocol> request,
+      CompletableFuture<JobReply> result) {
+    askOnce(request).thenAccept(reply -> {
+      if (reply instanceof JobReply.Unavailable && time.until(deadlineNanos).isPositive()) {
+        time.after(ClientTime.RETRY_PAUSE).thenRun(() -> askUntil(deadlineNanos, request, result));
+      } else {
+        result.complete(reply);
+      }
+    });
+  }
+
+  private CompletionStage<JobReply> askOnce(Function<ActorRef<JobReply>, CoordinatorProtocol> request) {
     return coordinator.current().map(known ->
-        AskPattern.<CoordinatorProtocol, JobReply>ask(known.coordinator(), request::apply, LIMIT, system.scheduler())
+        AskPattern.<CoordinatorProtocol, JobReply>ask(known.coordinator(), request::apply, LIMIT, time.system().scheduler())
             .exceptionally(_ -> new JobReply.OutcomeUnknown("the coordinator on %s does not respond".formatted(known.node()))))
         .orElseGet(() -> CompletableFuture.completedFuture(new JobReply.Unavailable("no coordinator for jobs at the moment")));
   }

@@ -17,11 +17,11 @@ public final class CoordinatorListener {
 
   private CoordinatorListener() {}
 
-  /** Returns the node's client for jobs. */
-  public static JobClient start(NodeContext node, MapReduceSettings settings) {
+  /** Returns the node's client for jobs, which waits at most {@code maxWait} for a coordinator. */
+  public static JobClient start(NodeContext node, MapReduceSettings settings, Duration maxWait) {
     KnownCoordinator known = new KnownCoordinator();
     node.spawn(create(known, Duration.ofMillis(settings.scheduling().suspectMillis())), MapReduceWorker.NAME);
-    return new ClusterJobClient(node.system(), known);
+    return new ClusterJobClient(node.time(), known, maxWait);
   }
 
   private static Behavior<Object> create(KnownCoordinator known, Duration silenceLimit) {

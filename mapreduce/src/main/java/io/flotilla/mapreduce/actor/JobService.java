@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.actor;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.Registry;
@@ -8,6 +9,7 @@ import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.raft.machine.StateMachine;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -33,15 +35,15 @@ public final class JobService implements Service {
 
   private final TaskRunner runner;
   private final Executor blocking;
-  private final JobClient client;
+  private final ClientTime time;
+  private final KnownCoordinator coordinator = new KnownCoordinator();
 
   /** Starts the service. It closes the engine's runner when it stops. */
   public JobService(NodeContext node, MapReduceSettings settings, Engine engine, MapReduceEvents events) {
     String self = node.self().id();
-    KnownCoordinator coordinator = new KnownCoordinator();
     runner = engine.runner();
     blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
-    client = new ClusterJobClient(node.system(), coordinator);
+    time = node.time();
     node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, engine.slots(), runner, settings, node.clock(), coordinator,
         (to, report) -> node.send(to.node(), COORDINATOR, report))), MapReduceWorker.NAME);
     node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
@@ -50,8 +52,9 @@ public final class JobService implements Service {
         () -> node.localReplica(Registry.META), engine.planner(), settings, node.clock(), events)), COORDINATOR);
   }
 
-  public JobClient client() {
-    return client;
+  /** A client that waits at most {@code maxWait} for a coordinator. */
+  public JobClient client(Duration maxWait) {
+    return new ClusterJobClient(time, coordinator, maxWait);
   }
 
   @Override

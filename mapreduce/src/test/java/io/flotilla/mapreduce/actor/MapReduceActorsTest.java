@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -41,6 +43,7 @@ class MapReduceActorsTest {
       flotilla.mapreduce { heartbeat-interval = 20 ms, worker-timeout = 1 s, adoption-time = 500 ms, max-attempts = 3, slots = 1 }
       """).withFallback(ConfigFactory.load()));
   private final StandingClock clock = new StandingClock();
+  private final ClientTime time = new ClientTime(testKit.system(), clock);
   private final FakeMeta meta = new FakeMeta();
   private final FakePlanner planner = new FakePlanner();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
@@ -68,7 +71,7 @@ class MapReduceActorsTest {
     final FakeRunner runner = new FakeRunner();
     final KnownCoordinator coordinator = new KnownCoordinator();
     final ActorRef<MapReduceWorker.Command> worker;
-    final JobClient client = new ClusterJobClient(testKit.system(), coordinator);
+    final JobClient client = new ClusterJobClient(time, coordinator, PATIENCE);
 
     Node(String name) {
       worker = testKit.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(name, () -> 1, runner, settings, clock,
@@ -206,15 +209,21 @@ class MapReduceActorsTest {
   }
 
   @Test
-  void withoutACoordinatorRequestsAreRefused() {
-    meta.lead("");
-    await(() -> {
-      clock.advance(settings.heartbeatInterval());
-      assertThat(nodes.get("n1").coordinator.current()).isEmpty();
-    });
+  void aRequestWaitsForACoordinator() {
+    loseCoordinator();
+    CompletionStage<JobReply> reply = nodes.get("n1").client.submit(spec(1, 1), "r1");
+    meta.lead("n2");
 
-    assertThat(nodes.get("n1").client.list().toCompletableFuture().join())
-        .isInstanceOf(JobReply.Unavailable.class);
+    assertThat(reply).succeedsWithin(PATIENCE).isInstanceOf(JobReply.Submitted.class);
+  }
+
+  @Test
+  void withoutACoordinatorRequestsAreRefusedAfterTheirWait() {
+    loseCoordinator();
+    CompletionStage<JobReply> reply = nodes.get("n1").client.list();
+    clock.advance(PATIENCE);
+
+    assertThat(reply).succeedsWithin(PATIENCE).isInstanceOf(JobReply.Unavailable.class);
   }
 
   @Test
@@ -222,8 +231,16 @@ class MapReduceActorsTest {
     KnownCoordinator silent = new KnownCoordinator();
     silent.set(Optional.of(new KnownCoordinator.CoordinatorRef(1, "n9", testKit.<CoordinatorProtocol>createTestProbe().ref())));
 
-    assertThat(new ClusterJobClient(testKit.system(), silent).submit(spec(1, 1), "r1").toCompletableFuture())
+    assertThat(new ClusterJobClient(time, silent, PATIENCE).submit(spec(1, 1), "r1").toCompletableFuture())
         .succeedsWithin(PATIENCE).isInstanceOf(JobReply.OutcomeUnknown.class);
+  }
+
+  private void loseCoordinator() {
+    meta.lead("");
+    await(() -> {
+      clock.advance(settings.heartbeatInterval());
+      assertThat(nodes.get("n1").coordinator.current()).isEmpty();
+    });
   }
 
   private static JobSpec spec(int maps, int reducers) {
