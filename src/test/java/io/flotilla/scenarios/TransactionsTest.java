@@ -155,13 +155,13 @@ class TransactionsTest {
   }
 
   @Test
-  void aCallbackMustNotTransact() {
+  void aCallbackMayTransact() {
     CompletableFuture<?> callback = client.watches().next(Topic.key("wake"), WatchId.of(Topic.key("wake"), 0), Await.LIMIT)
-        .thenApply(_ -> transfer(client)).toCompletableFuture();
+        .thenApply(_ -> client.transact(tx -> tx.get("wake").isPresent())).toCompletableFuture();
     put("wake", new byte[0]);
     Await.until("the callback has run", callback::isDone);
 
-    assertThat(callback.exceptionNow()).hasMessageContaining("virtual thread");
+    assertThat(callback.resultNow()).isEqualTo(new Outcome.Committed<>(true));
   }
 
   @Test

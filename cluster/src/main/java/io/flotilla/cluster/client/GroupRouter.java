@@ -48,6 +48,13 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   /** Sends a request. The router completes the promise on its own thread. This message never leaves the JVM. */
   public record Send(GroupRequest request, CompletableFuture<GroupReply> promise) implements Command {}
 
+  /** Sends requests that should travel together. */
+  public record SendAll(List<Send> sends) implements Command {
+    public SendAll {
+      sends = List.copyOf(sends);
+    }
+  }
+
   /** Updates the groups and replicas. The router ignores a view that is older than its current one. */
   public record UseView(ClusterView view) implements Command {}
 
@@ -132,6 +139,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     }
     switch (command) {
       case Send(var request, var promise) -> onSend(request, promise);
+      case SendAll(var sends) -> sends.forEach(send -> onSend(send.request(), send.promise()));
       case FromReplica(var replies) -> replies.replies().forEach(this::onReply);
       case Flush _ -> onFlush();
       case Tick _ -> onTick();

@@ -8,13 +8,12 @@ import io.flotilla.cluster.register.ProposerClient;
 import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.http.HttpContext;
-import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.KvReply;
+import io.flotilla.kv.call.Callbacks;
+import io.flotilla.kv.call.OpenCalls;
 import io.flotilla.kv.client.GuardedClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
-import io.flotilla.kv.client.OpenCalls;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.node.ServiceFrontend;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -42,11 +41,15 @@ final class ApplicationFrontend implements ServiceFrontend {
   private final ContextLoader loader;
   private final MachineFailures failures = new MachineFailures();
   private final OpenCalls calls = new OpenCalls();
+  private final Executor callbacks;
+  private final OpenCalls storeCalls;
   private final CompletableFuture<Running> running = new CompletableFuture<>();
 
   ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> factories, Set<String> retired, ContextLoader loader) {
     this.retired = Set.copyOf(retired);
     this.loader = loader;
+    this.callbacks = loader.on(new Callbacks());
+    this.storeCalls = new OpenCalls(callbacks);
     factories.forEach((name, factory) -> machines.put(name, () -> new ApplicationMachine(name, factory, loader, failures)));
   }
 
@@ -54,13 +57,12 @@ final class ApplicationFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvSettings settings = KvSettings.from(node.system().settings().config());
-    Callbacks callbacks = new Callbacks(node, loader);
-    GroupClient groups = callbacks.offLoops(node.groupsForClients());
+    GroupClient groups = node.groupsForClients();
     KvClient store = new Store(KvClients.inNode(groups, node.directory(), settings, node.time(), node.newRandom()),
         () -> new AdmittedRegisters(node.admission(),
-            ProposerClient.start(node.time(), node.directory(), node.actors(), callbacks.offLoops(node.groups()), settings.requestTimeout())));
+            ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout())));
     CoordinationClient client = new CoordinationClient(store, groups, node.directory(), node.time(), node.newRandom(),
-        (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
+        (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()), callbacks, loader.on(Thread::startVirtualThread));
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
     MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
     running.complete(new Running(node, service, client));
@@ -117,17 +119,17 @@ final class ApplicationFrontend implements ServiceFrontend {
   /** Ends the calls that the stopped node has not answered. */
   void endCalls() {
     calls.close();
+    storeCalls.close();
   }
 
   private final class Store extends GuardedClient {
     Store(KvClient routed, Supplier<RegisterClient> startProposer) {
-      super(routed, startProposer);
+      super(routed, startProposer, callbacks);
     }
 
     @Override
-    protected CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request) {
-      return calls.make(request, () -> CompletableFuture.failedFuture(new IllegalStateException("the node has stopped")),
-          new KvReply.OutcomeUnknown());
+    protected <T> CompletionStage<T> guard(Supplier<CompletionStage<T>> request, T cutOff) {
+      return storeCalls.make(request, () -> CompletableFuture.failedFuture(new IllegalStateException("the node has stopped")), cutOff);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.kv.SessionStamp;
-import io.flotilla.kv.client.OpenCalls;
+import io.flotilla.kv.call.OpenCalls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

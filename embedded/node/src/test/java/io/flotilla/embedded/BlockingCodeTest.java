@@ -128,7 +128,7 @@ class BlockingCodeTest {
   }
 
   @Test
-  void aTransactionRefusesToRunInACallbackAndOnALoop() {
+  void aTransactionRunsInACallbackButRefusesToRunOnALoop() {
     CoordinationClient client = nodes.getFirst().client();
     Runnable transact = () -> client.transact(transaction -> transaction.get("key"));
     CompletableFuture<Void> trigger = new CompletableFuture<>();
@@ -136,9 +136,8 @@ class BlockingCodeTest {
     inCallback(client, () -> trigger.complete(null));
     CompletableFuture<Void> onLoop = CompletableFuture.runAsync(transact, Thread.ofPlatform().name("flotilla-loop-1")::start);
 
-    for (CompletableFuture<Void> result : List.of(inCallback, onLoop)) {
-      assertThatThrownBy(result::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("transact blocks");
-    }
+    assertThat(inCallback).succeedsWithin(Nodes.LIMIT);
+    assertThatThrownBy(onLoop::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("transact blocks");
   }
 
   /** If a reply arrives before its callback is added, the caller runs the callback. So this then sends another request. */

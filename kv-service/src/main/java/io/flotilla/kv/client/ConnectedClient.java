@@ -2,11 +2,12 @@ package io.flotilla.kv.client;
 
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.register.RegisterClient;
-import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.call.OpenCalls;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -16,18 +17,19 @@ final class ConnectedClient extends GuardedClient {
   private static final long CLOSE_SECONDS = 10;
 
   private final ActorSystem<GroupRouter.Command> system;
+  private final OpenCalls calls;
   private volatile boolean closed;
 
-  ConnectedClient(ActorSystem<GroupRouter.Command> system, KvClient router, Supplier<RegisterClient> startProposer) {
-    super(router, startProposer);
+  ConnectedClient(ActorSystem<GroupRouter.Command> system, KvClient router, Supplier<RegisterClient> startProposer,
+      Executor callbacks) {
+    super(router, startProposer, callbacks);
+    this.calls = new OpenCalls(callbacks);
     this.system = system;
   }
 
-  /** Checks {@code closed} again after sending. If the actor system has stopped meanwhile, the request would never get a reply. */
   @Override
-  protected CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request) {
-    CompletionStage<KvAnswer> reply = closed ? new CompletableFuture<>() : request.get();
-    return closed ? CompletableFuture.failedFuture(new IllegalStateException("the client is closed")) : reply;
+  protected <T> CompletionStage<T> guard(Supplier<CompletionStage<T>> request, T cutOff) {
+    return closed ? OpenCalls.refusal() : calls.make(request, OpenCalls::refusal, cutOff);
   }
 
   @Override
@@ -49,5 +51,6 @@ final class ConnectedClient extends GuardedClient {
       system.log().warn("The client's actor system did not stop within {} s", CLOSE_SECONDS, e);
       system.terminate();
     }
+    calls.close();
   }
 }

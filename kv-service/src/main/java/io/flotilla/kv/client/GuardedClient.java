@@ -11,24 +11,27 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** A client whose actor system can stop. It passes each request through {@link #guard}, because a stopped system never replies. */
 public abstract class GuardedClient implements KvClient {
+  private static final KvReply UNKNOWN = new KvReply.OutcomeUnknown();
+
   private final KvClient client;
   private final GuardedProposer proposer;
 
   /** {@code startProposer} is called once, at the first use of a register. */
-  protected GuardedClient(KvClient client, Supplier<RegisterClient> startProposer) {
+  protected GuardedClient(KvClient client, Supplier<RegisterClient> startProposer, Executor callbacks) {
     this.client = client;
-    this.proposer = new GuardedProposer(startProposer);
+    this.proposer = new GuardedProposer(startProposer, callbacks);
   }
 
-  /** Sends the request, or fails. */
-  protected abstract CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request);
+  /** Sends the request, or fails. If the system stops meanwhile, the result is {@code cutOff}. */
+  protected abstract <T> CompletionStage<T> guard(Supplier<CompletionStage<T>> request, T cutOff);
 
   private CompletionStage<KvReply> guardReply(Supplier<CompletionStage<KvReply>> request) {
-    return guard(() -> request.get().thenApply(KvAnswer.class::cast)).thenApply(KvAnswer::toReply);
+    return guard(request, UNKNOWN);
   }
 
   @Override
@@ -48,12 +51,12 @@ public abstract class GuardedClient implements KvClient {
 
   @Override
   public CompletionStage<KvAnswer> ask(KvRequest request) {
-    return guard(() -> client.ask(request));
+    return guard(() -> client.ask(request), UNKNOWN);
   }
 
   @Override
   public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
-    return guard(() -> client.ask(write, stamp));
+    return guard(() -> client.ask(write, stamp), UNKNOWN);
   }
 
   @Override

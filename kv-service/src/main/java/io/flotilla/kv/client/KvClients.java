@@ -113,12 +113,13 @@ public final class KvClients {
       // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.
       return GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors);
     }), CLIENT_SYSTEM, systemConfig);
-    GroupClient groups = GroupClient.of(system);
+    CallbackBatches groups = new CallbackBatches(system);
     ClientTime time = new ClientTime(system, RaftClock.system());
     KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()),
-        () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()));
+        () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()),
+        groups.callbacks());
     return new CoordinationClient(store, groups, directory, time, new SecureRandom(),
-        (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
+        (hub, name) -> system.systemActorOf(hub, name, Props.empty()), groups.callbacks(), Thread::startVirtualThread);
   }
 
   private static Optional<ClusterId> expectedCluster(Config config) {
@@ -134,7 +135,8 @@ public final class KvClients {
     String host = own.getString(OWN_HOST);
     // Pekko replaces a value such as <getHostAddress>.
     return ConfigFactory.parseMap(Map.of(OWN_HOST, host.startsWith("<") ? host : Hosts.checked(SYSTEM + "." + OWN_HOST, host)))
-        .withFallback(own).withFallback(RemotingTls.configFor(config)).withFallback(TcpTap.CONFIG).withFallback(config);
+        .withFallback(own).withFallback(RemotingTls.configFor(config)).withFallback(TcpTap.CONFIG)
+        .withFallback(config);
   }
 
   /** The address of a node's actor system. */

@@ -3,6 +3,7 @@ package io.flotilla.kv.coordination;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Claim;
@@ -18,6 +19,7 @@ import io.flotilla.kv.RangeDeleted;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
+import io.flotilla.kv.call.OpenCalls;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.kv.transaction.Resolver;
 import io.flotilla.kv.transaction.Transaction;
@@ -26,11 +28,10 @@ import io.flotilla.kv.watch.WatchEvent;
 import io.flotilla.kv.watch.Watches;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -38,7 +39,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
  * A client of the store with transactions, leases, locks and watches. Where a method returns a lease, lock or watch, a refusal fails the result with a
- * {@link CoordinationException}. Results complete on the client's own threads, so callbacks must not block. Thread-safe.
+ * {@link CoordinationException}. An application's callbacks may block. Those of a node's own client must not. Thread-safe.
  */
 public final class CoordinationClient implements KvClient {
   /** A waiting lease reads its place after this time, in case another process has removed it from the queue. */
@@ -54,17 +55,30 @@ public final class CoordinationClient implements KvClient {
   private final Resolver resolver;
   private final ClientTime time;
   private final RandomGenerator random;
-  /** Each ends an open lease or watch. */
-  private final Set<Runnable> closers = ConcurrentHashMap.newKeySet();
+  private final Executor callbacks;
+  private final Executor listeners;
+  private final OpenCalls calls;
+  private final Closing closing = new Closing();
 
   /** Programs get their client from {@code KvClients.connect}. */
   public CoordinationClient(KvClient store, GroupClient groups, ClusterDirectory directory, ClientTime time, RandomGenerator random,
       Watches.Spawner spawner) {
+    this(store, groups, directory, time, random, spawner, Runnable::run,
+        task -> time.system().dispatchers().lookup(DispatcherSelector.blocking()).execute(task));
+  }
+
+  /** An application's client. Its results complete on {@code callbacks}, as those of the store must, and its watches run on {@code listeners}. */
+  public CoordinationClient(KvClient store, GroupClient groups, ClusterDirectory directory, ClientTime time, RandomGenerator random,
+      Watches.Spawner spawner, Executor callbacks, Executor listeners) {
+    this.callbacks = callbacks;
+    this.listeners = listeners;
+    this.calls = new OpenCalls(callbacks);
     this.store = store;
-    this.watches = new Watches(store, groups, directory, time.clock(), spawner);
+    this.watches = new Watches(store, groups, directory, time.clock(), spawner, calls);
     this.keepAlives = new KeepAlives(store, directory, time);
     this.transactions = new Transactions(store, directory, time.clock(), reply -> reply.toCompletableFuture().join());
-    this.resolver = new Resolver(groups, directory, time);
+    this.resolver = new Resolver(
+        request -> calls.make(() -> groups.send(request), OpenCalls::refusal, new GroupReply.OutcomeUnknown()), directory, time);
     this.time = time;
     this.random = random;
   }
@@ -136,12 +150,12 @@ public final class CoordinationClient implements KvClient {
    * Runs the function as a strictly serializable transaction over any keys, and blocks until it has ended. The function runs again after a conflict,
    * so it must have no side effects. If it throws, nothing is written, and this method throws the same exception.
    *
-   * @throws IllegalStateException if it is called in a callback of this client, where it would block the replies that it waits for
+   * @throws IllegalStateException if it is called on a thread of the actor system, where it would block the replies that it waits for
    */
   public <T> Outcome<T> transact(Function<Transaction, T> function) {
     String thread = Thread.currentThread().getName();
     if (thread.startsWith(LOOP_THREADS) || thread.startsWith(time.system().name() + "-pekko.actor.default-dispatcher")) {
-      throw new IllegalStateException("transact blocks, so it must not run in a callback of the client; call it from a virtual thread");
+      throw new IllegalStateException("transact blocks, so it must not run on a thread of the actor system; call it from a virtual thread");
     }
     return transactions.run(function);
   }
@@ -174,10 +188,10 @@ public final class CoordinationClient implements KvClient {
         result.completeExceptionally(failure != null ? failure : new CoordinationException("no lease for '%s'".formatted(key), reply));
         return;
       }
-      Lease lease = new Lease(this, time, granted, new UUID(random.nextLong(), random.nextLong()));
-      closeWithClient(lease::giveUp, lease.lost());
-      lease.start(sentNanos);
-      if (!result.complete(lease)) {
+      Lease lease = new Lease(this, time, granted, new UUID(random.nextLong(), random.nextLong()), callbacks, closing);
+      if (!closing.maybeStart(() -> lease.start(sentNanos), lease::withdraw, lease.lost())) {
+        result.completeExceptionally(Lease.lostException());
+      } else if (!result.complete(lease)) {
         lease.giveUp();
       }
     });
@@ -186,7 +200,7 @@ public final class CoordinationClient implements KvClient {
 
   /** Renews a lease once, together with others. The reply is {@link KvReply.Granted}, or {@link KvReply.NoLease} if it has ended. */
   public CompletionStage<KvReply> keepAlive(LeaseId lease) {
-    return keepAlives.renew(lease);
+    return calls.make(() -> keepAlives.renew(lease), OpenCalls::refusal, new KvReply.OutcomeUnknown());
   }
 
   // Locks
@@ -215,13 +229,8 @@ public final class CoordinationClient implements KvClient {
   }
 
   private <T> CompletableFuture<T> acquire(KvRequest.Join join, Lease lease, Function<Optional<HeldLock>, T> resultOf) {
-    CompletableFuture<T> result = lease.newDependent();
+    CompletableFuture<T> result = lease.newWaiter(join.lock());
     lease.write(join).thenAccept(joined -> onPlace(join, lease, joined, result, resultOf));
-    var _ = result.whenComplete((_, failure) -> {
-      if (failure != null && !(failure instanceof CoordinationException)) {
-        lease.write(new KvRequest.Leave(join.lock(), lease.id()));
-      }
-    });
     return result;
   }
 
@@ -243,7 +252,7 @@ public final class CoordinationClient implements KvClient {
 
   /** If the reply to a {@link KvRequest.Join} is {@link KvReply.Queued}, waits until the lease holds the lock. Returns its latest place. */
   public CompletionStage<KvReply> awaitTurn(Key lock, KvReply joined, Duration limit) {
-    return new LockWait(this, time, lock, limit).start(joined);
+    return calls.make(() -> new LockWait(this, time, lock, limit).start(joined), OpenCalls::refusal, joined);
   }
 
   // Watches
@@ -260,9 +269,10 @@ public final class CoordinationClient implements KvClient {
   }
 
   Watch startWatch(Topic topic, WatchId after, Consumer<WatchEvent> listener) {
-    Watch watch = new Watch(watches, topic, after, listener, time.system().dispatchers().lookup(DispatcherSelector.blocking()));
-    closeWithClient(watch::close, watch.ended());
-    watch.poll();
+    Watch watch = new Watch(watches, topic, after, listener, listeners);
+    if (!closing.maybeStart(watch::poll, () -> watch.closeOn(callbacks), watch.ended())) {
+      watch.close();
+    }
     return watch;
   }
 
@@ -277,18 +287,15 @@ public final class CoordinationClient implements KvClient {
     return watches;
   }
 
-  private void closeWithClient(Runnable closer, CompletionStage<Void> ended) {
-    closers.add(closer);
-    ended.whenComplete((_, _) -> closers.remove(closer));
-  }
-
   /**
-   * {@inheritDoc} Watches end. Leases that are still open count as lost, and expire by themselves. Open results of {@link #keepAlive},
-   * {@link #awaitTurn} and {@link #watches} may never complete.
+   * {@inheritDoc} Watches end. Leases that are still open count as lost, and expire by themselves. So do the locks that they
+   * hold. But waiters leave their queues, and releases and revocations in progress are finished, within ten seconds.
    */
   @Override
   public void close() {
-    closers.forEach(Runnable::run);
+    closing.run();
+    calls.close();
+    CompletableFuture.runAsync(() -> { }, callbacks).join(); // The ends of leases and watches were queued before this.
     store.close();
   }
 }

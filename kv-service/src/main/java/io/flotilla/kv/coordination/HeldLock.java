@@ -37,7 +37,7 @@ public final class HeldLock implements AutoCloseable {
     return released.orElseThrow().toCompletableFuture().copy();
   }
 
-  /** Releases the lock, and blocks until that is done. In a callback, use {@link #release}. */
+  /** Releases the lock, and blocks until that is done. */
   @Override
   public void close() {
     release().join();

@@ -2,6 +2,7 @@ package io.flotilla.kv.coordination;
 
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
@@ -9,12 +10,16 @@ import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /** A lease that renews itself after each third of its TTL, until it is closed or lost. Thread-safe. */
 public final class Lease implements AutoCloseable {
@@ -24,18 +29,27 @@ public final class Lease implements AutoCloseable {
   private final ClientTime time;
   private final KvReply.Granted granted;
   private final UUID session;
+  private final Executor callbacks;
+  private final Closing closing;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   /** Each fails an open result. Callbacks on {@link #lost} could not be removed, and would pile up. */
   private final Set<Runnable> dependents = Collections.synchronizedSet(new LinkedHashSet<>());
+  /** The lock of each result that has not been dealt with yet. */
+  private final IdentityHashMap<CompletableFuture<?>, Key> waiters = new IdentityHashMap<>();
+  private volatile boolean isLost;
+  /** Whether the client closes. The lease is lost then, but still leaves queues and locks. */
+  private volatile boolean isWithdrawing;
   private volatile long validUntilNanos;
   private long sequence;
   private CompletionStage<KvReply> lastWrite;
 
-  Lease(CoordinationClient client, ClientTime time, KvReply.Granted granted, UUID session) {
+  Lease(CoordinationClient client, ClientTime time, KvReply.Granted granted, UUID session, Executor callbacks, Closing closing) {
     this.client = client;
     this.time = time;
     this.granted = granted;
     this.session = session;
+    this.callbacks = callbacks;
+    this.closing = closing;
     this.lastWrite = CompletableFuture.completedFuture(granted);
   }
 
@@ -55,7 +69,7 @@ public final class Lease implements AutoCloseable {
 
   /** Whether the lease cannot have expired yet. The process may be suspended right after this call, so guard writes with a lock's token. */
   public boolean isValid() {
-    return !lost.isDone() && time.nanos() - validUntilNanos < 0;
+    return !isLost && time.nanos() - validUntilNanos < 0;
   }
 
   /** Completes when the lease is closed, has ended, or could not be renewed in time. */
@@ -66,13 +80,15 @@ public final class Lease implements AutoCloseable {
   /** Ends the lease with its keys and locks. If the request fails, the lease expires by itself. */
   public CompletableFuture<KvReply> revoke() {
     giveUp();
-    return client.execute(new KvRequest.Revoke(id())).toCompletableFuture();
+    CompletionStage<KvReply> reply = client.execute(new KvRequest.Revoke(id()));
+    closing.waitFor(reply);
+    return reply.thenApplyAsync(Function.identity(), callbacks).toCompletableFuture();
   }
 
-  /** Revokes the lease unless it is lost, and blocks until that is done. In a callback, use {@link #revoke}. */
+  /** Revokes the lease unless it is lost, and blocks until that is done. */
   @Override
   public void close() {
-    if (!lost.isDone()) {
+    if (!isLost) {
       revoke().join();
     }
   }
@@ -85,15 +101,15 @@ public final class Lease implements AutoCloseable {
 
   private void onRenewed(long sentNanos) {
     validUntilNanos = sentNanos + trustedPartOf(granted.ttl()).toNanos();
-    Background.watch("The renewal of a lease", time.after(time.until(sentNanos + granted.ttl().toNanos() / 3)).thenRun(this::renew));
+    inBackground("The renewal of a lease", time.after(time.until(sentNanos + granted.ttl().toNanos() / 3)).thenRun(this::renew));
   }
 
   private void renew() {
-    if (lost.isDone()) {
+    if (isLost) {
       return;
     }
     long sentNanos = time.nanos();
-    Background.watch("The renewal of a lease", client.keepAlive(id()).thenAccept(reply -> {
+    inBackground("The renewal of a lease", client.keepAlive(id()).thenAccept(reply -> {
       if (reply instanceof KvReply.Granted) {
         onRenewed(sentNanos);
       } else if (reply instanceof KvReply.NoLease) {
@@ -106,21 +122,62 @@ public final class Lease implements AutoCloseable {
 
   private void giveUpIfLate() {
     if (isValid()) {
-      Background.watch("The check of a lease", time.after(time.until(validUntilNanos)).thenRun(this::giveUpIfLate));
+      inBackground("The check of a lease", time.after(time.until(validUntilNanos)).thenRun(this::giveUpIfLate));
     } else {
-      giveUp();
+      giveUpOn(callbacks);
     }
   }
 
+  /** The timers of a closed client fail, which is no fault. */
+  private void inBackground(String what, CompletionStage<Void> work) {
+    Background.watch(what, work.exceptionallyCompose(_ -> isLost ? CompletableFuture.completedFuture(null) : work));
+  }
+
   void giveUp() {
-    lost.complete(null);
-    List.copyOf(dependents).forEach(Runnable::run);
+    giveUpOn(Runnable::run);
+  }
+
+  private void giveUpOn(Executor executor) {
+    isLost = true;
+    executor.execute(() -> lost.complete(null));
+    List.copyOf(dependents).forEach(executor::execute);
+  }
+
+  /** Gives the lease up because the client closes. Without the {@code Leave}, a waiter that has gone would get its lock. */
+  synchronized void withdraw() {
+    isWithdrawing = true;
+    isLost = true;
+    waiters.entrySet().stream().filter(waiter -> waiter.getKey().state() != Future.State.SUCCESS)
+        .map(waiter -> new KvRequest.Leave(waiter.getValue(), id())).toList().forEach(this::enqueue);
+    closing.waitFor(lastWrite);
+    giveUpOn(callbacks);
+  }
+
+  /** The result of a {@code Join}. If the caller cancels it or lets it time out, the lease leaves the queue. */
+  <T> CompletableFuture<T> newWaiter(Key lock) {
+    CompletableFuture<T> result = newDependent();
+    synchronized (this) {
+      waiters.put(result, lock);
+    }
+    var _ = result.whenComplete((_, failure) -> onWaitEnded(result, failure));
+    return result;
+  }
+
+  private synchronized void onWaitEnded(CompletableFuture<?> result, Throwable failure) {
+    Key lock = waiters.remove(result);
+    if (failure != null && !(failure instanceof CoordinationException)) {
+      enqueue(new KvRequest.Leave(lock, id()));
+    }
+  }
+
+  static CoordinationException lostException() {
+    return new CoordinationException("the lease is lost", new KvReply.NoLease());
   }
 
   /** A result that fails when the lease is lost. */
-  <T> CompletableFuture<T> newDependent() {
+  private <T> CompletableFuture<T> newDependent() {
     CompletableFuture<T> result = new CompletableFuture<>();
-    Runnable fail = () -> result.completeExceptionally(new CoordinationException("the lease is lost", new KvReply.NoLease()));
+    Runnable fail = () -> result.completeExceptionally(lostException());
     dependents.add(fail);
     var _ = result.whenComplete((_, _) -> dependents.remove(fail));
     if (!isValid()) {
@@ -135,7 +192,7 @@ public final class Lease implements AutoCloseable {
    */
   CompletionStage<KvReply> write(KvRequest.Write write) {
     CompletableFuture<KvReply> result = newDependent();
-    enqueue(write).thenAccept(result::complete);
+    enqueue(write).thenAcceptAsync(result::complete, callbacks);
     return result.exceptionally(_ -> new KvReply.NoLease());
   }
 
@@ -146,7 +203,7 @@ public final class Lease implements AutoCloseable {
   }
 
   private CompletionStage<KvReply> untilAnswered(KvRequest.Write write, SessionStamp stamp, boolean mayBeApplied) {
-    if (lost.isDone()) {
+    if (isLost && !(isWithdrawing && write instanceof KvRequest.Leave)) {
       return CompletableFuture.completedFuture(new KvReply.NoLease());
     }
     return client.execute(write, stamp).thenCompose(reply -> {

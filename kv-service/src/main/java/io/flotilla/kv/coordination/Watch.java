@@ -21,6 +21,7 @@ public final class Watch implements AutoCloseable {
   private final Executor executor;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile WatchId position;
+  private volatile boolean isClosed;
 
   Watch(Watches watches, Topic topic, WatchId after, Consumer<WatchEvent> listener, Executor executor) {
     this.watches = watches;
@@ -42,14 +43,23 @@ public final class Watch implements AutoCloseable {
 
   @Override
   public void close() {
-    ended.complete(null);
+    closeOn(Runnable::run);
+  }
+
+  /** The watch ends at once, but the callbacks of {@link #ended} run on the executor. */
+  void closeOn(Executor callbacks) {
+    isClosed = true;
+    callbacks.execute(() -> ended.complete(null));
   }
 
   void poll() {
     watches.next(topic, position, POLL_LIMIT).thenAcceptAsync(this::onReply, executor).whenComplete((_, failure) -> {
+      if (isClosed) {
+        return;
+      }
       if (failure != null) {
         ended.completeExceptionally(failure);
-      } else if (!ended.isDone()) {
+      } else {
         poll();
       }
     });
@@ -58,7 +68,7 @@ public final class Watch implements AutoCloseable {
   private void onReply(WatchReply reply) {
     WatchReply.Page page = pageOf(reply);
     for (WatchEvent event : page.events()) {
-      if (ended.isDone()) {
+      if (isClosed) {
         return;
       }
       listener.accept(event);

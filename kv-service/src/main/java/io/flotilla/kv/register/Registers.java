@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
  * fails. All operations except {@link #list} are linearizable, and each takes effect at most once. Thread-safe.
  *
  * <p>Besides the replies that a method names, any call can get {@code Invalid} or {@code NotApplied}, and any write
- * {@code OutcomeUnknown}. Results complete within {@code flotilla.kv.request-timeout}, on a thread that must not be
- * blocked. They complete exceptionally only on bugs, or after the client is closed.
+ * {@code OutcomeUnknown}. Results complete within {@code flotilla.kv.request-timeout}.
+ * They complete exceptionally only on bugs, or after the client is closed.
  */
 public final class Registers {
   /** In UTF-8. A name must not be empty. */

@@ -10,8 +10,9 @@ import java.util.function.Function;
 
 /** The clocks and the timer of a client of tables. A simulation provides its own. */
 public record TableTime(RaftClock clock, Function<Duration, CompletionStage<Void>> timer) {
-  static final TableTime SYSTEM = new TableTime(RaftClock.system(),
-      delay -> new CompletableFuture<Void>().completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS));
+  /** A callback may block, so it must not run on the JVM's timer thread. */
+  static final TableTime SYSTEM = new TableTime(RaftClock.system(), delay -> CompletableFuture.runAsync(() -> { },
+      CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)));
 
   /** Like {@link Tables#of}, with this time. */
   public Tables tablesOf(KvClient client) {

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * The tables of a cluster. Keep this object, because it caches their definitions. Thread-safe.
  *
  * <p>Methods throw an {@link IllegalArgumentException} for an invalid name. Any other refusal fails the result with a
- * {@link TableException}. Results complete on the client's own threads, so callbacks must not block.
+ * {@link TableException}.
  */
 public final class Tables {
   private static final Duration SWEEP_INTERVAL = Duration.ofDays(1);

@@ -11,6 +11,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
+import io.flotilla.kv.call.OpenCalls;
 import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +32,12 @@ public final class Watches {
 
   private final KvClient store;
   private final ClusterDirectory directory;
+  private final OpenCalls calls;
   private final AtomicInteger parkedQueries = new AtomicInteger();
   private final ActorRef<WatchHub.Command> hub;
 
-  public Watches(KvClient store, GroupClient groups, ClusterDirectory directory, RaftClock clock, Spawner spawner) {
+  public Watches(KvClient store, GroupClient groups, ClusterDirectory directory, RaftClock clock, Spawner spawner, OpenCalls calls) {
+    this.calls = calls;
     this.store = store;
     this.directory = directory;
     this.hub = spawner.spawn(WatchHub.create(groups, directory, clock, parkedQueries), "watch-hub");
@@ -74,9 +77,13 @@ public final class Watches {
 
   /**
    * Returns the next events after the id as soon as there are any, or an empty page after the wait. A group without a leader only delays events.
-   * The result completes on the hub's thread, so callbacks must not block.
+   * For a node's own client, the result completes on the hub's thread, so callbacks must not block.
    */
   public CompletionStage<WatchReply> next(Topic topic, WatchId after, Duration wait) {
+    return calls.make(() -> poll(topic, after, wait), OpenCalls::refusal, WatchReply.Page.empty(after));
+  }
+
+  private CompletionStage<WatchReply> poll(Topic topic, WatchId after, Duration wait) {
     CompletableFuture<WatchReply> promise = new CompletableFuture<>();
     hub.tell(new WatchHub.Poll(topic, after, wait, promise));
     return promise;

@@ -32,7 +32,7 @@ class GuardedProposerTest {
     GuardedProposer proposer = new GuardedProposer(() -> {
       starts.incrementAndGet();
       return new Silent();
-    });
+    }, Runnable::run);
     assertThat(starts).hasValue(0);
 
     CompletionStage<RegisterReply> write = proposer.execute(WRITE);

@@ -18,6 +18,13 @@ import io.flotilla.kv.KvReply.Written;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Consistency;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.kv.coordination.CoordinationException;
+import io.flotilla.kv.coordination.HeldLock;
+import io.flotilla.kv.coordination.Lease;
+import io.flotilla.kv.coordination.Watch;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.Input;
@@ -33,6 +40,10 @@ import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +59,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,6 +73,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client connects over Artery to a real group with one replica, which writes to disk. */
 class KvClientTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TTL = Duration.ofMinutes(10);
   private static final PeerId N1 = PeerId.of("n1");
   /** The number of commands in each batch that the replica has received. */
   private static final Queue<Integer> BATCH_SIZES = new ConcurrentLinkedQueue<>();
@@ -67,11 +82,15 @@ class KvClientTest {
   @TempDir
   private static Path folder;
 
+  /** Holds a port on which nothing listens. */
+  private static Socket deadPort;
   private static ActorSystem<Void> node;
-  private static KvClient client;
+  private static CoordinationClient client;
 
   @BeforeAll
-  static void start() {
+  static void start() throws IOException {
+    deadPort = new Socket();
+    deadPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     Config config = ConfigFactory.parseString("""
         pekko.actor.provider = cluster
         pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
@@ -93,8 +112,16 @@ class KvClientTest {
       context.spawn(ViewProtocol.serve(new ClusterDirectory(view)), ViewProtocol.NAME);
       return Behaviors.empty();
     }), "flotilla", config);
+    client = connect();
+  }
+
+  private static String deadContact() {
+    return "127.0.0.1:" + deadPort.getLocalPort();
+  }
+
+  private static CoordinationClient connect() {
     String contact = Cluster.get(node).selfMember().address().hostPort().replaceFirst(".*@", "");
-    client = KvClients.connect(List.of("127.0.0.1:1", contact),
+    return KvClients.connect(List.of(deadContact(), contact),
         ConfigFactory.parseString("flotilla.kv.request-timeout = 60 s").withFallback(ConfigFactory.load()));
   }
 
@@ -106,8 +133,9 @@ class KvClientTest {
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws IOException {
     client.close();
+    deadPort.close();
     ActorTestKit.shutdown(node);
   }
 
@@ -183,7 +211,7 @@ class KvClientTest {
 
   @Test
   void waitingRequestsGetAReplyWhenTheClientIsClosed() {
-    KvClient alone = KvClients.connect(List.of("127.0.0.1:1"), ConfigFactory.load());
+    KvClient alone = KvClients.connect(List.of(deadContact()), ConfigFactory.load());
     List<CompletableFuture<KvReply>> waiting = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
       waiting.add(alone.put("waiting", new byte[] {1}).toCompletableFuture());
@@ -193,8 +221,82 @@ class KvClientTest {
   }
 
   @Test
+  void callbacksMayWaitForOtherCalls() {
+    try (KvClient own = connect()) {
+      CompletableFuture<?>[] replies = IntStream.range(0, 2_000)
+          .mapToObj(_ -> own.get("outer").thenApply(_ -> done(own.get("inner")))).toArray(CompletableFuture<?>[]::new);
+
+      assertThat(CompletableFuture.allOf(replies)).succeedsWithin(PATIENCE);
+      assertThat(replies).allSatisfy(reply -> assertThat(reply.join()).isEqualTo(new KvReply.NotFound()));
+    }
+  }
+
+  @Test
+  void closeWithdrawsWaitersAndFinishesReleasesDespiteAnInterruptAndACallbackThatBlocks() {
+    HeldLock first = client.lock("{c}wanted", client.lease("{c}", TTL).join()).join();
+    CoordinationClient own = connect();
+    Lease lease = own.lease("{c}", TTL).join();
+    CompletableFuture<HeldLock> waiter = own.lock("{c}wanted", lease);
+    own.lock("{c}kept", lease).join();
+    List<String> released = List.of("{c}1", "{c}2", "{c}3");
+    List<HeldLock> locks = released.stream().map(name -> own.lock(name, lease).join()).toList();
+    CompletableFuture<Void> closed = new CompletableFuture<Void>().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    lease.lost().thenRun(closed::join);
+
+    List<CompletableFuture<KvReply>> releases = locks.stream().map(HeldLock::release).toList();
+    Thread.currentThread().interrupt();
+    own.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    first.close();
+    assertThat(isFree("{c}wanted")).isTrue();
+    assertThat(released).allMatch(KvClientTest::isFree);
+    assertThat(isFree("{c}kept")).as("another thread may still work under this lock").isFalse();
+    assertThat(waiter).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(CoordinationException.class);
+    assertThat(releases).allSatisfy(release -> assertThat(release).succeedsWithin(PATIENCE));
+    assertThat(closed.complete(null)).as("the callback has blocked until now").isTrue();
+  }
+
+  @Test
+  void noWaitOutlastsTheClient() {
+    client.lock("turn", client.lease("turn", TTL).join()).join();
+    CoordinationClient own = connect();
+    Lease lease = own.lease("turn", TTL).join();
+    KvReply queued = done(own.execute(new KvRequest.Join(Key.of("turn"), lease.lifetime(), 1, new byte[0], true)));
+    Topic topic = Topic.prefix("unchanged/");
+    Supplier<List<CompletionStage<?>>> waits = () -> List.of(own.keepAlive(lease.id()), own.lease("turn", TTL),
+        own.awaitTurn(Key.of("turn"), queued, TTL), own.watches().next(topic, WatchId.of(topic, 0), TTL),
+        own.watch(topic, _ -> { }).thenCompose(Watch::ended), own.follow("unchanged/"));
+
+    List<CompletionStage<?>> calls = new ArrayList<>(waits.get());
+    own.close();
+    calls.addAll(waits.get());
+
+    calls.forEach(call -> assertThat(call.handle((_, _) -> true)).succeedsWithin(PATIENCE));
+  }
+
+  @Test
+  void whatAClosingClientRefusesIsNotApplied() {
+    CoordinationClient own = connect();
+    List<Lease> leases = IntStream.range(0, 20).mapToObj(i -> own.lease("race/" + i, TTL).join()).toList();
+    List<CompletableFuture<HeldLock>> locks = IntStream.range(0, 20).mapToObj(i -> own.lock("race/" + i, leases.get(i))).toList();
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(own::close, Thread::startVirtualThread);
+    List<CompletableFuture<Boolean>> refusals = new ArrayList<>();
+    while (!closed.isDone() && refusals.size() < 2_000) {
+      refusals.add(own.put("raced/" + refusals.size(), new byte[1]).toCompletableFuture()
+          .handle((reply, failure) -> failure != null || reply instanceof KvReply.Unavailable));
+    }
+
+    assertThat(closed).succeedsWithin(PATIENCE);
+    assertThat(IntStream.range(0, refusals.size()).filter(i -> refusals.get(i).join()).mapToObj(i -> client.get("raced/" + i)))
+        .allMatch(read -> done(read) instanceof KvReply.NotFound);
+    assertThat(IntStream.range(0, locks.size()).filter(i -> locks.get(i).handle((held, _) -> held == null).join()))
+        .allMatch(i -> isFree("race/" + i));
+  }
+
+  @Test
   void aClosedClientRefusesRequests() {
-    KvClient alone = KvClients.connect(List.of("127.0.0.1:1"), ConfigFactory.load());
+    KvClient alone = KvClients.connect(List.of(deadContact()), ConfigFactory.load());
     alone.close();
     alone.close();
     assertThat(alone.get("a").toCompletableFuture()).isCompletedExceptionally()
@@ -206,6 +308,12 @@ class KvClientTest {
     assertThatThrownBy(() -> KvClients.connect(List.of("nowhere"), ConfigFactory.empty()))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("host:port, not 'nowhere'");
     assertThatThrownBy(() -> KvClients.connect(List.of(), ConfigFactory.empty())).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static boolean isFree(String lock) {
+    try (Lease lease = client.lease(lock, TTL).join()) {
+      return client.tryLock(lock, lease).join().isPresent();
+    }
   }
 
   private static KvReply done(CompletionStage<KvReply> reply) {
