@@ -33,8 +33,6 @@
   </appender>
 
   <logger name="org.apache.pekko" level="${pekko.log.level:-WARN}"/>
-  <!-- Warns the Java client of remote watching, which it does not do. -->
-  <logger name="org.apache.pekko.remote.RemoteActorRefProvider" level="ERROR"/>
   <root level="${flotilla.log.level:-INFO}">
     <appender-ref ref="${flotilla.log.to:-stderr}"/>
   </root>

@@ -2,6 +2,7 @@ package io.flotilla.net;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -29,7 +31,7 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Replaces outgoing connections that have gone silent, for example after a firewall has forgotten them. Remoting only writes to them, and
  * the kernel gives up after 15 minutes. This actor asks each connected system questions that Pekko itself answers, so they need no new
- * messages. The actor system must have a {@link TcpTap}.
+ * messages. It also reports the nodes that stay without a connection. The actor system must have a {@link TcpTap}.
  */
 public final class LinkWatch {
   /** The actor's messages. */
@@ -44,6 +46,8 @@ public final class LinkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LinkWatch.class);
   private static final int PROBES_PER_TIMEOUT = 5;
   private static final int HEALTHY_PER_TICK = 8;
+  /** A node that restarts is back within this many timeouts. */
+  private static final int TIMEOUTS_PER_RESTART = 4;
 
   private final ActorContext<Command> context;
   private final ExtendedActorSystem system;
@@ -53,9 +57,12 @@ public final class LinkWatch {
   private final Map<Address, Integer> unanswered = new HashMap<>();
 
   private final Predicate<String> isReachable;
+  private final Supplier<Collection<String>> nodes;
+  private final Absences absences = new Absences(TIMEOUTS_PER_RESTART * PROBES_PER_TIMEOUT);
   private int turn;
 
-  private LinkWatch(ActorContext<Command> context, Predicate<String> isReachable) {
+  private LinkWatch(ActorContext<Command> context, Supplier<Collection<String>> nodes, Predicate<String> isReachable) {
+    this.nodes = nodes;
     this.isReachable = isReachable;
     this.context = context;
     this.system = (ExtendedActorSystem) context.getSystem().classicSystem();
@@ -63,15 +70,15 @@ public final class LinkWatch {
     this.timeout = RemotingLimits.from(system.settings().config()).silenceTimeout();
   }
 
-  /** For a client, which has no failure detector. */
-  public static Behavior<Command> create() {
-    return create(_ -> false);
+  /** For a client, which has no failure detector. {@code nodes} returns the {@code host:port} of each known node. */
+  public static Behavior<Command> create(Supplier<Collection<String>> nodes) {
+    return create(nodes, _ -> false);
   }
 
   /** The nodes whose addresses the failure detector finds reachable are probed in turn, a few at a time. */
-  public static Behavior<Command> create(Predicate<String> isReachable) {
+  public static Behavior<Command> create(Supplier<Collection<String>> nodes, Predicate<String> isReachable) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      LinkWatch watch = new LinkWatch(context, isReachable);
+      LinkWatch watch = new LinkWatch(context, nodes, isReachable);
       timers.startTimerWithFixedDelay(Tick.INSTANCE, watch.timeout.dividedBy(PROBES_PER_TIMEOUT));
       return Behaviors.receiveMessage(watch::onCommand);
     }));
@@ -87,6 +94,7 @@ public final class LinkWatch {
 
   private void onTick() {
     Set<String> connected = sockets.destinations();
+    reportAbsences(connected);
     ArteryTransport transport = (ArteryTransport) ((RemoteActorRefProvider) system.provider()).transport();
     List<Address> addresses = CollectionConverters.asJava(transport.remoteAddresses()).stream()
         .filter(address -> connected.contains(destinationOf(address))).toList();
@@ -100,6 +108,14 @@ public final class LinkWatch {
       } else {
         probe(address);
       }
+    }
+  }
+
+  private void reportAbsences(Set<String> connected) {
+    String self = destinationOf(context.getSystem().address());
+    List<String> others = nodes.get().stream().filter(node -> !node.equals(self)).toList();
+    for (String absent : absences.look(others, connected)) {
+      LOG.warn("The node at {} has been unreachable for {} s", absent, timeout.multipliedBy(TIMEOUTS_PER_RESTART).toSeconds());
     }
   }
 

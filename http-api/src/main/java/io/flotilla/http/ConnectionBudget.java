@@ -41,7 +41,9 @@ public record ConnectionBudget(int served, int watchers, int spare) {
       return new ConnectionBudget(served, watchers, spare);
     }
     int fewer = Math.min(served, Math.max(room / 2, room - watchers));
-    LOG.warn("The open-file limit of {} (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
+    boolean isAuto = reader.isAuto(MAX_CONNECTIONS) && reader.isAuto(MAX_WATCHERS);
+    LOG.atLevel(OpenFiles.severityOfShortage(isAuto, fewer)).log(
+        "The open-file limit of {} (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
         files.limit(), fewer, room - fewer, served, watchers);
     return new ConnectionBudget(fewer, room - fewer, spare);
   }

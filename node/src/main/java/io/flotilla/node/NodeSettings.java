@@ -12,6 +12,7 @@ import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.net.Hosts;
+import io.flotilla.net.PekkoLogger;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
 import io.flotilla.node.link.LinkSettings;
@@ -102,7 +103,8 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /** The same with these defaults of Flotilla and its libraries. It ignores {@code flotilla.log}, and needs no Logback. */
   public static NodeSettings from(Config given, Config reference, List<ServiceFrontend.Factory> more) {
     Config operator = OldKeys.translate(given);
-    Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG).withFallback(reference).resolve();
+    Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG)
+        .withFallback(PekkoLogger.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);
     Config config = RemotingConfig.of(base).withFallback(base).resolve();
     SettingsReader reader = SettingsReader.of(config);

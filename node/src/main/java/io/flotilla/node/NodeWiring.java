@@ -82,6 +82,7 @@ final class NodeWiring {
     credentials = access.credentials();
     add(access.started());
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
+    core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     node.spawn(Chronicler.create(node, core.reachability(), BuildInfo.version()), Chronicler.NAME);
@@ -92,6 +93,7 @@ final class NodeWiring {
     Certificates.watch(system, settings, metrics);
     onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
         () -> Handover.run(system, node.actors(), running.admin(), node.self()));
+    links.ifPresent(on -> onStop(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-links", on::close));
     SilentStop.register(system);
   }
 

@@ -114,7 +114,7 @@ final class ProcessPlatform implements Platform {
     node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.identity().peers(), level::level, node.directory(),
         node.groups(), reachable::set)), "cluster-members");
     Predicate<String> isReachable = address -> reachable.get().contains(address);
-    node.spawn(LinkWatch.create(isReachable), LinkWatch.NAME);
+    node.spawn(LinkWatch.create(() -> node.directory().latest().addresses().values(), isReachable), LinkWatch.NAME);
     return isReachable::test;
   }
 

@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import io.flotilla.persistence.kryo.MessageRefusal;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -17,15 +16,13 @@ import org.slf4j.Marker;
 
 /**
  * Logs the same warning or error at most once a minute, and at most ten that differ only in their numbers. Otherwise a foreign node or a
- * failing disk would fill the log with many lines a second. What is expected is not logged at all. Thread-safe.
+ * failing disk would fill the log with many lines a second. Thread-safe.
  */
 public final class RepeatedWarnings extends TurboFilter {
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
   private static final int MAX_KEPT = 256;
   private static final int MAX_OF_A_KIND = 10;
   private static final Pattern NUMBERS = Pattern.compile("\\d+");
-  /** Remoting reports each attempt to reach a stopped node. Other failures of connections, such as those of TLS, are news. */
-  private static final Pattern NODE_IS_DOWN = Pattern.compile("\\[outbound connection to .*StreamTcpException(?!.*UnknownHost)");
 
   /** The texts of one kind that were logged in the minute from {@code sinceNanos} on. */
   private record Logged(long sinceNanos, Set<String> texts) {}
@@ -50,8 +47,7 @@ public final class RepeatedWarnings extends TurboFilter {
       return FilterReply.NEUTRAL;
     }
     String text = format + Arrays.toString(values) + cause;
-    boolean isExpected = (cause instanceof MessageRefusal refusal && refusal.isExpected()) || NODE_IS_DOWN.matcher(text).find();
-    return !isExpected && isDue(text) ? FilterReply.NEUTRAL : FilterReply.DENY;
+    return isDue(text) ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 
   private synchronized boolean isDue(String text) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.core.spi.FilterReply;
-import io.flotilla.persistence.kryo.MessageRefusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,12 +27,6 @@ class RepeatedWarningsTest {
   @Test
   void informationIsAlwaysLogged() {
     assertThat(List.of(isLogged(Level.INFO, "n1"), isLogged(Level.INFO, "n1"))).containsOnly(true);
-  }
-
-  @Test
-  void anExpectedRefusalIsNeverLogged() {
-    assertThat(filter.decide(null, null, Level.ERROR, "dropped", null, MessageRefusal.expected("early"))).isEqualTo(FilterReply.DENY);
-    assertThat(filter.decide(null, null, Level.ERROR, "dropped", null, MessageRefusal.of("foreign"))).isEqualTo(FilterReply.NEUTRAL);
   }
 
   private boolean isLogged(Level level, String node) {

@@ -2,6 +2,7 @@ package io.flotilla.os;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import org.slf4j.event.Level;
 
 /**
  * Divides the process's limit of open files ({@code ulimit -n}). The database and the tasks have a share that no connection
@@ -14,6 +15,7 @@ public record OpenFiles(long limit, boolean hasFileStore) {
   private static final int FIXED = 256;
   private static final int MIN_SHARE = 16;
   private static final int MAX_SHARE = 10_000_000;
+  private static final int AMPLE_CONNECTIONS = 250;
 
   public OpenFiles(long limit) {
     this(limit, false);
@@ -71,5 +73,10 @@ public record OpenFiles(long limit, boolean hasFileStore) {
 
   private int share(int percent) {
     return Math.clamp((Math.min(limit, Integer.MAX_VALUE) - FIXED) * percent / 100, MIN_SHARE, MAX_SHARE);
+  }
+
+  /** The log level for a limit that was lowered to {@code allowed}. With a large heap, that is normal for an automatic limit. */
+  public static Level severityOfShortage(boolean isAuto, int allowed) {
+    return isAuto && allowed >= AMPLE_CONNECTIONS ? Level.INFO : Level.WARN;
   }
 }

@@ -302,6 +302,9 @@ public final class RegistryAdmin implements ClusterAdmin {
       });
       hosted.failures().forEach((groupId, failure) -> reasons.put(groupId, failure.reason()));
       reasons.replaceAll((groupId, reason) -> lastFailures.apply(groupId).map(last -> reason + "; " + last).orElse(reason));
+      if (reasons.isEmpty() && expected.contains(Registry.META) && directory.latest().version() <= 0) {
+        return new Readiness(List.of("this node has not received the list of groups yet"));
+      }
       // A replica that still recovers knows no leader either, but its group lacks its vote.
       boolean allRun = statuses.stream().allMatch(status -> status.filter(ReplicaStatus::isRunning).isPresent());
       boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();

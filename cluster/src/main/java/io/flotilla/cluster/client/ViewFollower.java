@@ -14,6 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Gets newer views from other nodes. An external client has no other source. A node needs them if {@code meta} has moved to nodes that it does not
@@ -48,12 +49,14 @@ public final class ViewFollower {
   private final ClusterDirectory directory;
   private final Duration refresh;
   private final IntSupplier level;
+  private final Level severityOfSilence;
   private final ActorRef<ClusterView> replyTo;
   private final ActorRef<ViewChange> changes;
 
   private ViewFollower(ActorContext<Command> context, TimerScheduler<Command> timers, NodeActors actors, Contacts contacts,
-      ClusterDirectory directory, Duration refresh, IntSupplier level) {
+      ClusterDirectory directory, Duration refresh, IntSupplier level, Level severityOfSilence) {
     this.level = level;
+    this.severityOfSilence = severityOfSilence;
     this.changes = context.messageAdapter(ViewChange.class, HeardChange::new);
     this.actors = actors;
     this.timers = timers;
@@ -66,7 +69,7 @@ public final class ViewFollower {
   }
 
   /**
-   * Creates a follower, which asks the contacts at once.
+   * Creates a node's follower, which asks the contacts at once. Their silence is no warning, because they may start later.
    *
    * @param contacts addresses of nodes, as {@code host:port}
    * @param refresh interval between two questions
@@ -74,14 +77,19 @@ public final class ViewFollower {
    */
   public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory,
       Duration refresh, IntSupplier level) {
-    return create(actors, Contacts.of(contacts), directory, refresh, level);
+    return create(actors, Contacts.of(contacts), directory, refresh, level, Level.INFO);
   }
 
-  /** The same with other spellings of the contacts. They are asked only while no contact has answered. */
+  /** A client's follower, with other spellings of the contacts. They are asked only while no contact has answered. */
   public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh,
       IntSupplier level) {
+    return create(actors, contacts, directory, refresh, level, Level.WARN);
+  }
+
+  private static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh,
+      IntSupplier level, Level severityOfSilence) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        new ViewFollower(context, timers, actors, contacts, directory, refresh, level).start()));
+        new ViewFollower(context, timers, actors, contacts, directory, refresh, level, severityOfSilence).start()));
   }
 
   private Behavior<Command> start() {
@@ -99,8 +107,9 @@ public final class ViewFollower {
           contacts.allAliases().forEach(this::ask);
         }
         if (rounds == ROUNDS_BEFORE_WARNING) {
-          LOG.warn("No node responds at {}. A contact must have the node's flotilla.remoting.host, spelled in the same way, and its "
-              + "flotilla.remoting.port. The node must be able to connect back, and both must use TLS or neither", contacts.given());
+          LOG.atLevel(severityOfSilence).log("No node responds at {}. A contact must have the node's flotilla.remoting.host, "
+              + "spelled in the same way, and its flotilla.remoting.port. The node must be able to connect back, "
+              + "and both must use TLS or neither", contacts.given());
         }
         yield searching(rounds + 1);
       }

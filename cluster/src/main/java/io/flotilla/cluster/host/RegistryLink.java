@@ -7,8 +7,10 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.cluster.registry.RegistryStateMachine;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.event.Level;
 
 /** The registry that this node has read last, and the way to change it. */
 final class RegistryLink {
@@ -38,10 +40,16 @@ final class RegistryLink {
     // While a cluster with a witness is founded, a command may reach meta before or after its raise.
     boolean expectsRefusal = latest.groups().isEmpty() && settings.foundsWithWitness();
     context.pipeToSelf(meta.execute(command, COMMAND_LIMIT), (reply, _) -> {
-      if (!expectsRefusal && reply != null && reply.isPresent() && reply.get() instanceof RegistryReply.Refused refused) {
-        context.getLog().warn("The registry refused {}: {}", command, refused.detail());
+      if (!expectsRefusal && reply != null && reply.orElse(null) instanceof RegistryReply.Refused refused) {
+        context.getLog().atLevel(isOvertakenByRaise(command, refused) ? Level.DEBUG : Level.WARN)
+            .log("The registry refused {}: {}", command, refused.detail());
       }
       return new Told();
     });
+  }
+
+  /** The level was raised after the node had read it. The next poll registers the node with the newer command. */
+  private static boolean isOvertakenByRaise(RegistryCommand command, RegistryReply.Refused refused) {
+    return command instanceof RegistryCommand.RegisterNode && refused.detail().endsWith(RegistryStateMachine.TOO_OLD);
   }
 }

@@ -160,6 +160,13 @@ public final class NodeCore {
     return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);
   }
 
+  /** If this node is new and founds a cluster, keeps it unready until the cluster has its level. Call it just before {@link #start}. */
+  public void awaitFirstRaise() {
+    if (node.clusterId().isEmpty() && gate.folder().creatorLevel() >= Level.HIGHEST) {
+      add(new FirstRaise(node, gate, services.wantedGroups())).start();
+    }
+  }
+
   private List<StoredNode.Replica> storedReplicas() {
     return node.stored().map(StoredNode::replicas).orElse(List.of());
   }

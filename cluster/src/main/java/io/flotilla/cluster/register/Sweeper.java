@@ -33,12 +33,15 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
   private record Ended(Optional<RegisterEpoch> swept, long viewVersion) implements Command {}
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
+  /** A sweep also gets stuck while the nodes start or stop, so only this many in a row get a warning. */
+  private static final int STUCK_SWEEPS_BEFORE_WARNING = 5;
 
   private final NodeContext node;
   private final Sweeps sweeps;
   private final RegisterEvents events;
   private final ActorRef<ReplicaStatus> statuses;
   private boolean isBusy;
+  private int stuckSweeps;
   private long warnedEpoch;
 
   private Sweeper(ActorContext<Command> context, NodeContext node, Sweeps sweeps, RegisterEvents events) {
@@ -88,7 +91,8 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
   }
 
   private void onStuck(RegisterEpoch epoch) {
-    if (epoch.number() > warnedEpoch) {
+    stuckSweeps++;
+    if (stuckSweeps >= STUCK_SWEEPS_BEFORE_WARNING && epoch.number() > warnedEpoch) {
       warnedEpoch = epoch.number();
       getContext().getLog().warn("{} cannot sweep the registers until more of {} respond, with the data folders that they had",
           node.self().id(), epoch.nodes());
@@ -98,6 +102,7 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
   private void onEnded(Ended ended) {
     isBusy = false;
     ended.swept().ifPresent(epoch -> {
+      stuckSweeps = 0;
       events.swept();
       getContext().getLog().info("{} has swept the registers: epoch {} on {}", node.self().id(), epoch.number(), epoch.nodes());
     });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.FakeMeta;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
@@ -177,6 +178,9 @@ class RegistryAdminTest {
 
   @Test
   void aNodeIsReadyOnceItIsRegisteredAndItsReplicasKnowLeaders() {
+    assertThat(done(admin.readiness()).reasons()).containsExactly("this node has not received the list of groups yet");
+    ClusterView first = meta.directory.latest();
+    meta.directory.publish(new ClusterView(1, first.members(), first.addresses(), first.shards()));
     assertThat(done(admin.readiness())).isEqualTo(new ClusterAdmin.Readiness(List.of()));
     hosted = hosted(true, "g1", "g7");
     awaitWhileTimePasses(admin::readiness, readiness -> assertThat(readiness)

@@ -20,6 +20,7 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.net.Hosts;
 import io.flotilla.net.LinkWatch;
+import io.flotilla.net.PekkoLogger;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.kryo.KryoSerializer;
@@ -109,7 +110,7 @@ public final class KvClients {
       context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH,
           new KnownLevel(GroupClient.of(router))), "view-follower");
       context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
-      context.spawn(LinkWatch.create(), LinkWatch.NAME);
+      context.spawn(LinkWatch.create(() -> directory.latest().addresses().values()), LinkWatch.NAME);
       // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.
       return GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors);
     }), CLIENT_SYSTEM, systemConfig);
@@ -136,7 +137,7 @@ public final class KvClients {
     // Pekko replaces a value such as <getHostAddress>.
     return ConfigFactory.parseMap(Map.of(OWN_HOST, host.startsWith("<") ? host : Hosts.checked(SYSTEM + "." + OWN_HOST, host)))
         .withFallback(own).withFallback(RemotingTls.configFor(config)).withFallback(TcpTap.CONFIG)
-        .withFallback(config);
+        .withFallback(PekkoLogger.CONFIG).withFallback(config);
   }
 
   /** The address of a node's actor system. */

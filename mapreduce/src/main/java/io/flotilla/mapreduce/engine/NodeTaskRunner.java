@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -75,7 +76,11 @@ public final class NodeTaskRunner implements TaskRunner {
     }
     Attempt attempt = new Attempt(work, progress);
     attempts.put(work.id(), attempt);
-    threads.execute(attempt::carryOut);
+    try {
+      threads.execute(attempt::carryOut);
+    } catch (RejectedExecutionException _) {
+      attempt.outcome.complete(new TaskOutcome.Cancelled()); // The node stops, and its worker ends only after this runner.
+    }
     return attempt.outcome;
   }
 

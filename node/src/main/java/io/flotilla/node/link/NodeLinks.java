@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,7 @@ public final class NodeLinks {
   private final TcpServer server;
   /** By the address of their actor systems. */
   private final Map<String, Destination> destinations = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
 
   /**
    * Opens the port.
@@ -112,6 +114,12 @@ public final class NodeLinks {
         && link.get().maybeSend(new Frame.Message(receiver, ByteBuffer.wrap(content)));
   }
 
+  /** Closes the port, and opens no more links. Netty would log an error for a connection that begins while the loops end. */
+  public CompletionStage<Void> close() {
+    isClosed = true;
+    return server.close();
+  }
+
   private Destination destinationAt(String address) {
     return destinations.computeIfAbsent(address, _ -> new Destination());
   }
@@ -130,6 +138,9 @@ public final class NodeLinks {
   /** The result completes when the connection has failed or closed. */
   private CompletableFuture<Void> connect(String address, int port) {
     InetSocketAddress target = new InetSocketAddress(address.substring(0, address.lastIndexOf(':')), port);
+    if (isClosed) {
+      return CompletableFuture.completedFuture(null);
+    }
     Bootstrap bootstrap = new Bootstrap().group(loops.all().loops()).channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ATTEMPT_LIMIT.toMillis())

@@ -5,6 +5,7 @@ import io.flotilla.etcd.gateway.GatewaySettings;
 import io.flotilla.etcd.socket.PortSettings;
 import io.flotilla.net.AdvertisedUrl;
 import io.flotilla.net.ConnectionMemory;
+import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
@@ -85,7 +86,8 @@ public record EtcdSettings(PortSettings port, GatewaySettings gateway, Optional<
   private static int maxConnections(SettingsReader block, long heapBytes, int maxFiles) {
     int wanted = count(block, "max-connections", heapBytes / HEAP_BYTES_PER_CONNECTION);
     if (wanted > maxFiles) {
-      LOG.warn("The open-file limit (ulimit -n) allows only {} connections of etcd's clients, instead of {}",
+      LOG.atLevel(OpenFiles.severityOfShortage(block.isAuto("max-connections"), maxFiles)).log(
+          "The open-file limit (ulimit -n) allows only {} connections of etcd's clients, instead of {}",
           maxFiles, wanted);
     }
     return Math.min(wanted, maxFiles);

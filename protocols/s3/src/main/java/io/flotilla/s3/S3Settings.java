@@ -66,7 +66,8 @@ public record S3Settings(String host, int port, int maxConnections, Duration sil
     int wanted = block.isAuto(MAX_CONNECTIONS) ? Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION, 1, MAX)
         : block.integer(MAX_CONNECTIONS, 1, MAX);
     if (wanted > files.forS3()) {
-      LOG.warn("The open-file limit of {} (ulimit -n) allows only {} connections of S3 clients, instead of {}",
+      LOG.atLevel(OpenFiles.severityOfShortage(block.isAuto(MAX_CONNECTIONS), files.forS3())).log(
+          "The open-file limit of {} (ulimit -n) allows only {} connections of S3 clients, instead of {}",
           files.limit(), files.forS3(), wanted);
     }
     return Math.min(wanted, files.forS3());

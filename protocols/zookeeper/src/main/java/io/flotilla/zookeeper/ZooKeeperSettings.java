@@ -77,7 +77,8 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {
     int wanted = count(block, "max-connections", heapBytes / HEAP_BYTES_PER_CONNECTION);
     if (wanted > files.forZooKeeper()) {
-      LOG.warn("The open-file limit of {} (ulimit -n) allows only {} connections of ZooKeeper's clients, instead of {}",
+      LOG.atLevel(OpenFiles.severityOfShortage(block.isAuto("max-connections"), files.forZooKeeper())).log(
+          "The open-file limit of {} (ulimit -n) allows only {} connections of ZooKeeper's clients, instead of {}",
           files.limit(), files.forZooKeeper(), wanted);
     }
     return Math.min(wanted, files.forZooKeeper());

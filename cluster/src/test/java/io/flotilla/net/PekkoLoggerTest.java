@@ -1,0 +1,34 @@
+package io.flotilla.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.persistence.kryo.MessageRefusal;
+import org.apache.pekko.event.Logging;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PekkoLoggerTest {
+  @Test
+  void onlyAnExpectedRefusalIsNoError() {
+    assertThat(afterError(MessageRefusal.expected("early"))).isInstanceOf(Logging.Debug.class);
+    assertThat(afterError(MessageRefusal.of("foreign"))).isInstanceOf(Logging.Error.class);
+    assertThat(afterError(new IllegalStateException("damaged"))).isInstanceOf(Logging.Error.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"StreamTcpException: The connection has been aborted, false",
+      "StreamTcpException: Tcp command [Connect] failed because of java.net.ConnectException, false",
+      "StreamTcpException: Tcp command [Connect] failed because of java.net.UnknownHostException, true",
+      "SSLHandshakeException: certificate_unknown, true"})
+  void aConnectionThatFailsIsAWarningUnlessItsPeerIsMerelyAway(String cause, boolean isWarning) {
+    String text = "[outbound connection to [pekko://flotilla@a:1], control stream] Upstream failed, cause: " + cause;
+
+    assertThat(PekkoLogger.withFittingLevel(new Logging.Warning("remoting", getClass(), text)))
+        .isInstanceOf(isWarning ? Logging.Warning.class : Logging.Debug.class);
+  }
+
+  private Object afterError(Throwable cause) {
+    return PekkoLogger.withFittingLevel(new Logging.Error(cause, "remoting", getClass(), "Failed to deserialize"));
+  }
+}
