@@ -76,6 +76,19 @@ class ToursTest {
   }
 
   @Test
+  void kazooKnowsTheLegacyErrors() throws Exception {
+    assumeInstalled("python3-kazoo and python3-pure-sasl", PYTHON + " -c 'import kazoo, puresasl'");
+    try (ZooKeeperCluster small = ZooKeeperCluster.start(folder.resolve("small"), 1, "flotilla.zookeeper.legacy-errors=on",
+        "flotilla.raft.max-state-size=4 MiB", "flotilla.access=on", "flotilla.zookeeper.sasl-users=" + folder.resolve("sasl-users"))) {
+
+      Cli.Result result = Cli.run(program(PYTHON, copy("kazoo_errors.py").toString(), small.connectionString()));
+
+      assertThat(result.out().lines()).as("%s", result.err())
+          .containsExactly("SystemZookeeperError", "UnimplementedError", "deleted: True", "AuthFailedError");
+    }
+  }
+
+  @Test
   void theClientForCPrintsItsTranscript() throws Exception {
     assumeInstalled("gcc and libzookeeper-mt-dev", "echo '#include <zookeeper/zookeeper.h>' | gcc -E -");
     Cli.Result compiled =

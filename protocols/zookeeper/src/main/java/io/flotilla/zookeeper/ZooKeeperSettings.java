@@ -70,7 +70,8 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         block.integer("max-sessions", 1, MAX_COUNT),
         count(block, "max-watches", countedBytes / HEAP_BYTES_PER_WATCH),
         SuperUsers.read(root),
-        controlsAccess);
+        controlsAccess,
+        block.isOn("legacy-errors"));
     return new ZooKeeperSettings(port, gateway);
   }
 

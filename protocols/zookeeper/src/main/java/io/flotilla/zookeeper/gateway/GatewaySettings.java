@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.port.budget.User;
+import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Identity;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.List;
  * @param requiresAuthentication whether a client needs a certificate or SASL
  */
 public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
-    int maxHeldBytes, int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication) {
+    int maxHeldBytes, int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication,
+    boolean hasLegacyErrors) {
   private static final int ANSWER_EXTRA_BYTES = 1024;
 
   public GatewaySettings {
@@ -32,6 +34,10 @@ public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTim
       }
     }
     return requiresAuthentication ? User.STRANGER : User.UNCHECKED;
+  }
+
+  int numberOf(ErrorCode code) {
+    return hasLegacyErrors ? code.legacyNumber() : code.number();
   }
 
   int timeoutMillisFor(int requestedMillis) {

@@ -154,7 +154,7 @@ final class RequestBatches {
   }
 
   private void answerLocally(Waiting request, ErrorCode code, byte[] body) {
-    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, code, body), request);
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(code), body), request);
   }
 
   private void answerAndClose(Waiting request, ErrorCode code, byte[] body, CloseReason reason) {
@@ -237,7 +237,7 @@ final class RequestBatches {
   private void deliver(Waiting request, Answer answer) {
     lastZxid = answer.zxid();
     ErrorCode error = request.aboutWatches().map(read -> updateWatches(read, answer)).orElse(answer.error());
-    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, error, answer.body()), request);
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(error), answer.body()), request);
   }
 
   /** Returns the error for the client. */

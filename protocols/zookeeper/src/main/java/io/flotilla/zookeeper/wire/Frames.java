@@ -17,12 +17,12 @@ public final class Frames {
 
   private Frames() {}
 
-  public static byte[] answer(int xid, long zxid, ErrorCode error, byte[] body) {
-    return ByteBuffer.allocate(ANSWER_HEADER_BYTES + body.length).putInt(xid).putLong(zxid).putInt(error.number()).put(body).array();
+  public static byte[] answer(int xid, long zxid, int errorNumber, byte[] body) {
+    return ByteBuffer.allocate(ANSWER_HEADER_BYTES + body.length).putInt(xid).putLong(zxid).putInt(errorNumber).put(body).array();
   }
 
   public static byte[] event(long zxid, EventType type, String path) {
     byte[] body = new Jute.Writer().write(new WatcherEvent(type.number(), STATE_CONNECTED, path)).take();
-    return answer(EVENT_XID, zxid, ErrorCode.OK, body);
+    return answer(EVENT_XID, zxid, ErrorCode.OK.number(), body);
   }
 }

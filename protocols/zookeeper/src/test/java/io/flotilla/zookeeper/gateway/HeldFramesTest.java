@@ -41,7 +41,7 @@ class HeldFramesTest implements TreeCalls {
   private long index;
   private boolean isLeaderOld;
   private final GatewayContext gateway = new GatewayContext(
-      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false),
+      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false, false),
       this, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, tasks::add);
 
   @Test

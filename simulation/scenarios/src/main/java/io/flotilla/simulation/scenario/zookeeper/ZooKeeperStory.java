@@ -68,7 +68,7 @@ final class ZooKeeperStory {
 
     GatewaySettings gateway() {
       return new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT, ModelTree.CONTAINER_DELAY, maxFrameBytes,
-          4 * maxFrameBytes, 1_000, 10_000, List.of(), false);
+          4 * maxFrameBytes, 1_000, 10_000, List.of(), false, false);
     }
   }
 
