@@ -463,6 +463,22 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/reclaim:
+    post:
+      operationId: reclaimSpace
+      tags: [nodes]
+      summary: Free the disk space of deleted data on this node
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The space is free.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReclaimResult'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
 components:
   parameters:
     Group: {name: group, in: path, required: true, schema: {type: string, examples: [g1]}}
@@ -763,6 +779,12 @@ components:
       properties:
         id: {type: string}
         repaired: {type: boolean}
+    ReclaimResult:
+      type: object
+      required: [id, reclaimed]
+      properties:
+        id: {type: string}
+        reclaimed: {type: boolean}
     LinkSurvey:
       type: object
       required: [pairs]

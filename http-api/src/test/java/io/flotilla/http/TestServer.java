@@ -10,6 +10,7 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.S3KeyClient;
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.backup.BackupNotesClient;
@@ -36,6 +37,7 @@ import io.flotilla.http.cluster.LinkRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
+import io.flotilla.http.cluster.SpaceRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.etcd.EtcdImportRoutes;
 import io.flotilla.http.etcd.EtcdRoutes;
@@ -192,6 +194,7 @@ final class TestServer implements AutoCloseable {
         HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
+        new SpaceRoutes("n1", () -> new AdminReply.Done().now()).routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(system, directory, actors), http.bodies()).routes(),

@@ -12,6 +12,7 @@ import io.flotilla.cluster.links.LinkProtocol;
 import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
+import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
@@ -23,6 +24,7 @@ import io.flotilla.http.cluster.LinkRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
+import io.flotilla.http.cluster.SpaceRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
@@ -86,6 +88,7 @@ final class NodeWiring {
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     node.spawn(Chronicler.create(node, core.reachability(), BuildInfo.version()), Chronicler.NAME);
+    SpaceReclaimer.of(node).orElseThrow().start();
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
@@ -152,11 +155,13 @@ final class NodeWiring {
 
   private List<Route> allRoutes(Samples samples) {
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
+    SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
+        new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),

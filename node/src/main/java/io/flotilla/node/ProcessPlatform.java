@@ -18,6 +18,7 @@ import io.flotilla.net.LinkWatch;
 import io.flotilla.node.link.LinkedActors;
 import io.flotilla.node.link.LinkedNetwork;
 import io.flotilla.node.link.NodeLinks;
+import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
@@ -131,6 +132,11 @@ final class ProcessPlatform implements Platform {
   @Override
   public OptionalLong recordRoomBytes() {
     return OptionalLong.of(records.roomBytes());
+  }
+
+  @Override
+  public Optional<DiskSpace> diskSpace() {
+    return Optional.of(records.disk());
   }
 
   @Override

@@ -47,6 +47,12 @@ public interface RecordDatabase extends AutoCloseable {
 
   void write(List<Change> changes) throws IOException;
 
+  /**
+   * Rewrites some files without their deleted and overwritten records. Checkpoints and readers keep the former files.
+   * So the caller must replace its checkpoint between two steps.
+   */
+  CompactionStep compact() throws IOException;
+
   /** Makes all writes durable, and returns files that have exactly the current records. Nothing large is copied. */
   SnapshotFiles checkpoint() throws IOException;
 

@@ -86,6 +86,11 @@ final class JournalIndex {
     return byFirstIndex.isEmpty() ? Long.MAX_VALUE : byFirstIndex.firstEntry().getValue().firstSequenceNr;
   }
 
+  /** Forgets the events that have only entries before this index. */
+  void forgetBefore(long index) {
+    byFirstIndex.headMap(index).values().removeIf(section -> section.lastIndex < index);
+  }
+
   /** The index of the first entry in the journal, or {@link Long#MAX_VALUE} if no entry is known. */
   long firstIndex() {
     return byFirstIndex.isEmpty() ? Long.MAX_VALUE : byFirstIndex.firstKey();

@@ -68,9 +68,10 @@ final class RaftLog extends AbstractPersistentActor {
    *
    * @param snapshotSequenceNr the oldest snapshot that is being sent
    * @param logAfter the followers need the entries after this index
+   * @param retainedFrom the entries before this index are deleted even if {@code retain-log-size} would keep them
    */
-  record Needed(long snapshotSequenceNr, long logAfter) {
-    static final Needed NOTHING = new Needed(Long.MAX_VALUE, Long.MAX_VALUE);
+  record Needed(long snapshotSequenceNr, long logAfter, long retainedFrom) {
+    static final Needed NOTHING = new Needed(Long.MAX_VALUE, Long.MAX_VALUE, 0);
   }
 
   /** Messages to this replica's own {@link RaftPeer}. */
@@ -377,6 +378,7 @@ final class RaftLog extends AbstractPersistentActor {
    */
   private void deleteWhatIsCovered(Saving saved, long sequenceNr) {
     long keptAfter = saved.needed().logAfter() - (saved.keepsTermForFollower() ? 1 : 0);
+    journalIndex.forgetBefore(saved.needed().retainedFrom());
     deleteMessages(Math.min(sequenceNr, journalIndex.forget(saved.lastIncludedIndex(), keptAfter) - 1));
     latestSnapshot.ifPresent(former ->
         deleteSnapshots(SnapshotSelectionCriteria.create(Math.min(former.sequenceNr(), saved.needed().snapshotSequenceNr()) - 1, Long.MAX_VALUE)));

@@ -51,7 +51,7 @@ import org.slf4j.Logger;
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
       DeclareLost, GetStatus, GetSizedStatus, TimerFired, Quiescence.Wake, SnapshotCycle.Retry, RaftLog.Reply,
-      StateMachineActor.Report, SnapshotTransfers.Event {}
+      StateMachineActor.Report, SnapshotTransfers.Event, Reclamation.Reclaim {}
 
   /**
    * A message between the replicas of a group.
@@ -195,6 +195,7 @@ public final class RaftPeer {
       case RaftLog.EntriesRead read                  -> onEntriesRead(state, read);
       case RaftLog.Recovered _                       -> Behaviors.unhandled();
       case SnapshotCycle.Retry _                     -> snapshotCycle.onRetry(state, stateSizeBytes);
+      case Reclamation.Reclaim request               -> snapshotCycle.onReclaim(state, request, stateSizeBytes);
       case StateMachineActor.Progressed progressed   -> onProgressed(state, progressed);
       case StateMachineActor.SnapshotTaken taken     -> snapshotCycle.onTaken(state, taken);
       case StateMachineActor.StateRestored _         -> onStateRestored(state);
@@ -346,6 +347,7 @@ public final class RaftPeer {
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
       case GetSizedStatus(var replyTo) ->
           replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty(), 0));
+      case Reclamation.Reclaim request -> request.replyTo().tell(Reclamation.Status.NOT_RUNNING);
       case PeerMessage _, DeclareLost _, TimerFired _, Quiescence.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
           StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
     }

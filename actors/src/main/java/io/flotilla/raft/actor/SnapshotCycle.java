@@ -5,6 +5,7 @@ import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
+import io.flotilla.raft.actor.Reclamation.Status;
 import io.flotilla.raft.machine.Spilling;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,7 @@ final class SnapshotCycle {
   private final WriteQueue writeQueue;
   private final SnapshotTransfers transfers;
   private final NodeBudget.Share budget;
+  private final Reclamation reclamation;
   private long bytesSinceSnapshot;
   private long bytesUnderWay;
   private boolean underWay;
@@ -48,6 +50,7 @@ final class SnapshotCycle {
     this.writeQueue = writeQueue;
     this.transfers = transfers;
     this.budget = budget;
+    this.reclamation = new Reclamation(replica);
   }
 
   /** Sets the size of the log that was applied after the latest snapshot, before the replica stopped. */
@@ -73,13 +76,49 @@ final class SnapshotCycle {
   void maybeBegin(RaftState state, long stateSizeBytes) {
     Spilling.Usage records = budget.records();
     boolean spills = canSpill(state, records) && (records.needsSnapshot() || hasUnsavedSpill(records) || budget.isSpillDue());
-    // A snapshot of a machine with records on disk rewrites none of them.
-    long rewrittenBytes = stateSizeBytes - (records.isOnDisk() ? records.treeBytes() + records.frozenBytes() : 0);
-    if (!underWay && !isInstalling(state) && (spills || isDue(state, rewrittenBytes))) {
-      underWay = true;
-      bytesUnderWay = bytesSinceSnapshot;
-      machine.tell(new StateMachineActor.TakeSnapshot(spills));
+    if (!underWay && !isInstalling(state) && (spills || isDue(state, rewrittenBytes(stateSizeBytes)))) {
+      begin(spills);
     }
+  }
+
+  /** A snapshot of a machine with records on disk rewrites none of them. */
+  private long rewrittenBytes(long stateSizeBytes) {
+    Spilling.Usage records = budget.records();
+    return stateSizeBytes - (records.isOnDisk() ? records.treeBytes() + records.frozenBytes() : 0);
+  }
+
+  private void begin(boolean spills) {
+    underWay = true;
+    bytesUnderWay = bytesSinceSnapshot;
+    machine.tell(new StateMachineActor.TakeSnapshot(spills));
+  }
+
+  Behavior<RaftPeer.Command> onReclaim(RaftState state, Reclamation.Reclaim request, long stateSizeBytes) {
+    request.replyTo().tell(maybeBeginStep(state, request, stateSizeBytes));
+    return Behaviors.same();
+  }
+
+  private Status maybeBeginStep(RaftState state, Reclamation.Reclaim request, long stateSizeBytes) {
+    long snapshotBytes = rewrittenBytes(stateSizeBytes);
+    if (replica.settings().snapshotAfterEntries() == 0
+        || !reclamation.isNeeded(request, state, budget.records(), bytesSinceSnapshot, snapshotBytes)) {
+      return Status.DONE;
+    }
+    if (reclamation.isPaused() || scheduler.isTimerActive(Retry.INSTANCE)) {
+      return Status.NO_ROOM;
+    }
+    if (underWay || isInstalling(state) || transfers.isSending(state)) { // On a full disk, a step would end the transfer.
+      return Status.WORKING;
+    }
+    if (stateSizeBytes >= request.spareBytes()) {
+      return Status.NO_ROOM;
+    }
+    if (state.lastApplied() <= state.snapshotIndex() || state.lastApplied() < request.upToIndex().orElse(0)) {
+      return Status.NEEDS_ENTRY;
+    }
+    reclamation.beginStep(state, budget.records(), snapshotBytes);
+    begin(false);
+    return Status.WORKING;
   }
 
   /** Only a saved snapshot frees the frozen trees for certain, and the files that the former snapshot keeps. */
@@ -109,7 +148,10 @@ final class SnapshotCycle {
    * needs it to save the snapshot.
    */
   Behavior<RaftPeer.Command> onTaken(RaftState state, StateMachineActor.SnapshotTaken taken) {
-    writeQueue.snapshot(new RaftLog.Command.SaveSnapshot(taken.lastIncludedIndex(), taken.content(), transfers.needed(state)));
+    long index = taken.lastIncludedIndex();
+    writeQueue.snapshot(reclamation.isInStep()
+        ? new RaftLog.Command.SaveSnapshot(index, reclamation.withCompaction(taken.content()), transfers.neededAtLeast(state, index))
+        : new RaftLog.Command.SaveSnapshot(index, taken.content(), transfers.needed(state)));
     return Behaviors.same();
   }
 
@@ -120,6 +162,10 @@ final class SnapshotCycle {
     bytesSinceSnapshot -= bytesUnderWay;
     failedSpills = 0;
     transfers.onSaved(state, snapshot);
+    if (reclamation.isInStep()) {
+      reclamation.onSaved(snapshot.lastIncludedIndex());
+      transfers.deleteFormer(state);
+    }
     if (snapshot.hasFiles()) { // The frozen trees are gone.
       machine.tell(StateMachineActor.ReportProgress.INSTANCE);
     }
@@ -133,6 +179,7 @@ final class SnapshotCycle {
     if (isLasting || ReplicaSupervisor.damageIn(notSaved.cause()).isPresent()) {
       throw new IllegalStateException("%s cannot spill its records".formatted(replica), notSaved.cause());
     }
+    reclamation.onNotSaved();
     if (budget.records().isOnDisk()) {
       failedSpills++;
       machine.tell(StateMachineActor.ReportProgress.INSTANCE); // The spill itself may have succeeded.

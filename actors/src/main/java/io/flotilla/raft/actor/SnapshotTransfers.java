@@ -19,7 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -90,8 +92,17 @@ final class SnapshotTransfers {
 
   /** Deletes files that no transfer needs. An old snapshot would keep every file that a compaction has replaced since. */
   void tidy(RaftState state) {
+    deleteOld(state, SavedSnapshot::hasFiles);
+  }
+
+  /** Deletes all snapshots before the latest that no transfer needs. */
+  void deleteFormer(RaftState state) {
+    deleteOld(state, _ -> true);
+  }
+
+  private void deleteOld(RaftState state, Predicate<SavedSnapshot> isUnwanted) {
     List<SavedSnapshot> old = saved.values().stream()
-        .filter(snapshot -> snapshot.hasFiles() && snapshot.lastIncludedIndex() < saved.lastKey()).toList();
+        .filter(snapshot -> isUnwanted.test(snapshot) && snapshot.lastIncludedIndex() < saved.lastKey()).toList();
     List<SavedSnapshot> unneeded = old.stream().filter(snapshot -> !isBeingSent(state, snapshot)).toList();
     for (SavedSnapshot snapshot : unneeded) {
       saved.remove(snapshot.lastIncludedIndex());
@@ -139,7 +150,25 @@ final class SnapshotTransfers {
     while (saved.size() > 1 && saved.firstKey() < logAfter) {
       saved.pollFirstEntry();
     }
-    return new RaftLog.Needed(saved.isEmpty() ? Long.MAX_VALUE : saved.firstEntry().getValue().sequenceNr(), logAfter);
+    return new RaftLog.Needed(saved.isEmpty() ? Long.MAX_VALUE : saved.firstEntry().getValue().sequenceNr(), logAfter, 0);
+  }
+
+  /** The same for a snapshot at this index that retains no log for followers that are away. */
+  RaftLog.Needed neededAtLeast(RaftState state, long index) {
+    RaftLog.Needed needed = needed(state);
+    long matchIndex = presentFollowers(state).mapToLong(Progress::matchIndex).reduce(index, Math::min);
+    return new RaftLog.Needed(needed.snapshotSequenceNr(), needed.logAfter(), Math.min(matchIndex, needed.logAfter()));
+  }
+
+  boolean isSending(RaftState state) {
+    return presentFollowers(state).anyMatch(progress -> progress.mode() instanceof Progress.Mode.Snapshotting);
+  }
+
+  private Stream<Progress> presentFollowers(RaftState state) {
+    long oldestNanos = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
+    return state.role() instanceof Role.Leader leader
+        ? leader.followers().values().stream().filter(progress -> progress.lastHeardNanos() >= oldestNanos)
+        : Stream.empty();
   }
 
   /** The content of a saved snapshot. Blocks. */

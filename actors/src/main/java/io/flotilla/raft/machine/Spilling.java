@@ -1,11 +1,13 @@
 package io.flotilla.raft.machine;
 
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.persistence.StoredContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The side of a state machine that can keep its records on disk. The latest changes are in a tree in memory, and a snapshot
@@ -38,6 +40,11 @@ public interface Spilling {
   interface Spill {
     /** Returns the records as of the freeze. After a failure the trees stay, and the next spill writes them too. */
     SnapshotFiles write() throws IOException;
+
+    /** The same spill with a step of the database's compaction, whose result the listener gets. */
+    default Spill compacting(Consumer<CompactionStep> listener) {
+      return this;
+    }
   }
 
   /** This call must be quick, and must not block. */

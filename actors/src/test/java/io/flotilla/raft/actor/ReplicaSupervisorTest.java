@@ -13,6 +13,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -195,6 +196,23 @@ class ReplicaSupervisorTest {
     assertThat(status.logSizeBytes()).isLessThan(25 * 32);
     assertThat(cluster.status(N1).snapshotIndex()).isGreaterThanOrEqualTo(status.snapshotIndex());
     assertThat(TestCluster.text(cluster.ask(N1, List.of(cluster.read())).getFirst())).isEqualTo(expected);
+  }
+
+  @Test
+  void aReplicaReclaimsWithASnapshotThatFitsAndHasANewIndex() {
+    TestCluster cluster = cluster().start("n1");
+    String expected = writeMany(cluster, 25);
+    long index = cluster.awaitStatus(N1, it -> it.lastApplied() == it.lastIndex()).lastIndex();
+
+    assertThat(cluster.reclaim(N1, OptionalLong.empty(), Long.MAX_VALUE)).isEqualTo(Reclamation.Status.DONE);
+    assertThat(cluster.reclaim(N1, OptionalLong.of(index), 0)).isEqualTo(Reclamation.Status.NO_ROOM);
+    assertThat(cluster.status(N1).snapshotIndex()).isZero();
+    assertThat(cluster.reclaim(N1, OptionalLong.of(index), Long.MAX_VALUE)).isEqualTo(Reclamation.Status.DONE);
+    assertThat(cluster.status(N1).snapshotIndex()).isEqualTo(index);
+    assertThat(cluster.reclaim(N1, OptionalLong.of(index + 1), Long.MAX_VALUE)).isEqualTo(Reclamation.Status.NEEDS_ENTRY);
+
+    cluster.stop(N1);
+    cluster.start("n1").awaitState(N1, expected);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.flotilla.raft.actor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -276,6 +278,15 @@ final class TestCluster {
     TestProbe<ChangeOutcome> probe = testKit.createTestProbe(ChangeOutcome.class);
     send(at, new RaftPeer.ChangeMembership(new TreeSet<>(voters), new TreeSet<>(), probe.getRef()));
     return probe.receiveMessage(PATIENCE);
+  }
+
+  /** Repeats the request for as long as the replica is working. */
+  Reclamation.Status reclaim(PeerId at, OptionalLong upToIndex, long spareBytes) {
+    TestProbe<Reclamation.Status> probe = testKit.createTestProbe();
+    return probe.awaitAssert(() -> {
+      send(at, new Reclamation.Reclaim(upToIndex, spareBytes, probe.getRef()));
+      return assertThat(probe.receiveMessage()).isNotEqualTo(Reclamation.Status.WORKING).actual();
+    });
   }
 
   ChangeOutcome transferLeadership(PeerId at, PeerId target) {

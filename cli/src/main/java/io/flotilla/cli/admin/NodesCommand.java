@@ -87,6 +87,13 @@ public final class NodesCommand {
     cluster.print(cluster.complete(Request.of("POST", path("nodes", id, "repair"))), id + " has all of its replicas.");
   }
 
+  @Command(name = "reclaim",
+      description = "Frees the disk space of deleted data on the node of each endpoint, one after another.")
+  void reclaim(@Mixin AdminRequests cluster) throws IOException {
+    cluster.completeAtEach(Request.of("POST", path("reclaim")),
+        node -> node.path("id").asText() + " has reclaimed the space of deleted data.");
+  }
+
   private static void printState(AdminRequests cluster, JsonNode node) {
     cluster.print(node, "%s is %s.".formatted(node.path("id").asText(), node.path("state").asText()));
   }

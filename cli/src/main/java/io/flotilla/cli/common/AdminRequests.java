@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -94,6 +95,19 @@ public final class AdminRequests {
       answer = dated.repeat(change);
     }
     return Endpoints.ok(answer);
+  }
+
+  /** Completes a request at one endpoint after another, and prints each answer. Stops at the first failure. */
+  public void completeAtEach(Request request, Function<JsonNode, String> textOf) throws IOException {
+    for (Endpoints node : endpoints.open(ANSWER_LIMIT).each()) {
+      Endpoints.Answer answer = node.send(request);
+      while (answer.status() == ACCEPTED) {
+        sayProgress(answer.json().path("detail").asText());
+        answer = node.send(request);
+      }
+      JsonNode result = Endpoints.ok(answer);
+      print(result, textOf.apply(result));
+    }
   }
 
   /** Reads the registry, for a change of a node, a group or a shard. */

@@ -193,6 +193,11 @@ public final class Endpoints {
     }).toList();
   }
 
+  /** One instance for each node, for a request that concerns only the node that gets it. */
+  List<Endpoints> each() {
+    return nodes.stream().map(node -> new Endpoints(List.of(node), timeout, trusted, tokens)).toList();
+  }
+
   /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */
   public Answer untilAnswered(Request request, PrintWriter err) throws InterruptedException {
     for (boolean isFirst = true;; isFirst = false) {

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.client;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.machine.LevelProtocol;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +31,12 @@ public final class LevelClient {
   /** Raises the group, unless its state machine has an answer to the query. */
   public CompletionStage<Optional<Integer>> raiseUnless(String groupId, int level, byte[] query) {
     return raise(groupId, level, Optional.of(query));
+  }
+
+  /** Commits an entry that changes nothing. Not at level 1, where a replica may run a program that does not know it. */
+  public CompletionStage<Optional<Integer>> touch(String groupId) {
+    return read(groupId).thenCompose(current -> current.filter(known -> known > Level.FIRST)
+        .map(known -> raise(groupId, known, Optional.empty())).orElseGet(() -> CompletableFuture.completedFuture(current)));
   }
 
   /** A full group must accept the command too. Otherwise it would hold up the upgrade of the whole cluster. */

@@ -35,6 +35,7 @@ public final class NodeContext {
   private final FolderLevel folder;
   private final ServiceList services;
   private final ClientAdmission admission = new ClientAdmission();
+  private final Optional<SpaceReclaimer> reclaimer;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
       FolderLevel folder, ServiceList services) {
@@ -45,6 +46,7 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
+    this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
   }
 
   public Contact self() {
@@ -117,6 +119,10 @@ public final class NodeContext {
   /** How much more the disk can take. Without a known limit, it is 1 PiB. */
   public long roomBytes() {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
+  }
+
+  Optional<SpaceReclaimer> reclaimer() {
+    return reclaimer;
   }
 
   public PlannerClient planner() {

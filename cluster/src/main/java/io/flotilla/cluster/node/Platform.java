@@ -7,10 +7,12 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.cluster.host.NodeGate;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.machine.LeveledStateMachine;
 import io.flotilla.raft.machine.StateMachine;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -47,6 +49,11 @@ public interface Platform {
 
   /** How much more the disk can take. Empty if replicas cannot keep records there. Thread-safe. */
   OptionalLong recordRoomBytes();
+
+  /** Empty if the disk's free space does not depend on the data, as in the simulation. */
+  default Optional<DiskSpace> diskSpace() {
+    return Optional.empty();
+  }
 
   /** Connects a replica to the platform's disk and network. */
   ReplicaSpec specify(ReplicaParts replica);

@@ -40,6 +40,8 @@ final class AcceptorActor extends AbstractPersistentActor {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptorActor.class);
   /** While the disk stalls, further questions are dropped like lost messages. The other acceptors answer them. */
   private static final int MAX_WAITING = 4096;
+  /** On a full disk, snapshots come this many times as often, because only they free the space of deleted values. */
+  private static final int FULL_DISK_FACTOR = 32;
   private static final SupervisorStrategy RESTART =
       SupervisorStrategy.restartWithBackoff(Duration.ofMillis(500), Duration.ofSeconds(10), 0).withStashCapacity(1)
           .withLoggingEnabled(false); // Pekko logs the failure of the journal itself.
@@ -136,7 +138,8 @@ final class AcceptorActor extends AbstractPersistentActor {
   /** Is taken before the write, while the table has no later changes. That of a node that has left frees its disk. */
   private Optional<StreamedSnapshot> maybeSnapshot(List<AcceptorChange> changes) {
     changesSinceSnapshot += changes.size();
-    boolean isDue = changesSinceSnapshot >= Math.max(limits.snapshotAfter(), 2L * acceptor.names());
+    long usualChanges = Math.max(limits.snapshotAfter(), 2L * acceptor.names());
+    boolean isDue = changesSinceSnapshot >= (node.hasRoom() ? usualChanges : usualChanges / FULL_DISK_FACTOR);
     if (!isDue && !changes.contains(new AcceptorChange.Emptied())) {
       return Optional.empty();
     }

@@ -32,6 +32,7 @@ final class DiskReserve {
   private long refusedSnapshotBytes;
 
   private long lastFreeBytes;
+  private boolean isFilling;
   private volatile boolean hasRoom = true;
   private volatile long roomBytes;
   private volatile LongSupplier workingBytes = () -> 0;
@@ -88,7 +89,7 @@ final class DiskReserve {
   /** Checks the free space. May write the whole file. */
   synchronized void look() {
     long free = freeBytes.getAsLong();
-    boolean isFilling = lastFreeBytes - free > MIB; // another program is filling the disk, and would use the reserve as well
+    isFilling = lastFreeBytes - free > MIB; // another program is filling the disk, and would use the reserve as well
     lastFreeBytes = free;
     long neededBytes = reserveBytes + refusedSnapshotBytes + (reserveBytes == 0 ? 0 : workingBytes.getAsLong());
     if (isHeld()) {
@@ -113,6 +114,18 @@ final class DiskReserve {
       refusedSnapshotBytes = Math.max(1, writtenBytes);
       setHasRoom(false);
       throw new IOException("Not enough space on the disk for a snapshot of more than %d MiB in %s".formatted(writtenBytes / MIB, file.getParent()));
+    }
+  }
+
+  /** How much a snapshot or a compaction may write now. */
+  long spareBytes() {
+    return Math.max(0, freeBytes.getAsLong() - Math.max(MIB, minFreeBytes));
+  }
+
+  /** Makes room for work that frees space. */
+  synchronized void release() {
+    if (!hasRoom && !isFilling) {
+      giveUp();
     }
   }
 

@@ -6,6 +6,7 @@ import io.flotilla.persistence.rocksdb.GroupSyncWriter.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -33,6 +34,7 @@ final class JournalStore {
 
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
+  private final AtomicLong deletions = new AtomicLong();
 
   JournalStore(RocksDatabase database, GroupSyncWriter writer) {
     this.database = database;
@@ -92,6 +94,11 @@ final class JournalStore {
     });
   }
 
+  /** How often events have been deleted since the start. The latest deletion may not be {@link #flushed} yet. */
+  long deletions() {
+    return deletions.get();
+  }
+
   private void delete(String persistenceId, long toSequenceNr, WriteBatch batch) throws RocksDBException {
     Deletion before = deletion(persistenceId);
     long highest = highestSequenceNr(persistenceId);
@@ -99,6 +106,7 @@ final class JournalStore {
     if (upTo <= before.upToSequenceNr) {
       return;
     }
+    deletions.incrementAndGet();
     // Ranges do not overlap. So RocksDB can drop a tombstone as soon as the events that it covers are gone.
     batch.deleteRange(KeyLayout.event(persistenceId, before.upToSequenceNr + 1), KeyLayout.event(persistenceId, upTo + 1));
     byte[] key = KeyLayout.deletion(persistenceId);

@@ -27,6 +27,8 @@ final class RecordOptions implements AutoCloseable {
   /** Filled only during a spill, and larger than most of them. */
   private static final long MEMTABLE_BYTES = 32 << 20;
   private static final long LEVEL_1_BYTES = 128 << 20;
+  /** A compaction must fit into the space that a node keeps free. RocksDB would allow 25 files. */
+  private static final long COMPACTION_BYTES = 128 << 20;
   private static final long BLOCK_BYTES = 8 << 10;
   /** Records cannot displace indexes and filters from this share of the cache. Without a share, their priority has no effect. */
   private static final double INDEX_SHARE = 0.5;
@@ -66,6 +68,7 @@ final class RecordOptions implements AutoCloseable {
         .setWriteBufferSize(MEMTABLE_BYTES)
         .setTargetFileSizeBase(TABLE_FILE_BYTES)
         .setMaxBytesForLevelBase(LEVEL_1_BYTES)
+        .setMaxCompactionBytes(COMPACTION_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setTableFormatConfig(tables(cacheBytes));
     owned.add(options);

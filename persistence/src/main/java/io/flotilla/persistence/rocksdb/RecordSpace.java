@@ -1,13 +1,16 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.RecordDatabases;
 
 /** What the wiring of a node needs for records on disk. Thread-safe. */
 public final class RecordSpace {
   private final RocksRecords records;
+  private final DiskSpace disk;
 
-  private RecordSpace(RocksRecords records) {
+  private RecordSpace(RocksRecords records, DiskSpace disk) {
     this.records = records;
+    this.disk = disk;
   }
 
   /**
@@ -18,7 +21,7 @@ public final class RecordSpace {
   public static RecordSpace of(RocksPersistence persistence, long spillBytes) {
     RocksRecords records = persistence.records();
     records.reserve().alsoKeepFree(() -> workingBytes(records.sizeBytes(), spillBytes));
-    return new RecordSpace(records);
+    return new RecordSpace(records, persistence.space());
   }
 
   /** A compaction writes files before it deletes others, and the latest snapshot keeps those until the next one. */
@@ -28,6 +31,10 @@ public final class RecordSpace {
 
   public RecordDatabases databases() {
     return records;
+  }
+
+  public DiskSpace disk() {
+    return disk;
   }
 
   /** How much more the disk can take. Does not access the disk. */

@@ -1,6 +1,7 @@
 package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.os.PrivateFolders;
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.CorruptedDataException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -204,6 +205,16 @@ final class RocksDatabase implements AutoCloseable {
       rocks.deleteFilesInRanges(content, range, true);
       return null;
     });
+  }
+
+  /** The size of the records that the next flush writes, at most. */
+  long unflushedBytes() {
+    return using("read", () -> rocks.getLongProperty(records, "rocksdb.cur-size-all-mem-tables"));
+  }
+
+  /** Takes the next step of a pass over the records. */
+  CompactionStep compact(CompactionPass pass) {
+    return using("compact", () -> pass.step(rocks));
   }
 
   /** The ids of all content that was ingested and not dropped. */

@@ -31,6 +31,7 @@ public final class RocksPersistence implements Extension {
   private final DiskReserve reserve;
   private final GroupSyncWriter writer;
   private final JournalStore journal;
+  private final FolderSpace space;
   private final RocksRecords records;
   private final SnapshotStore snapshots;
   private final DurableRecord nodeRecord;
@@ -44,11 +45,13 @@ public final class RocksPersistence implements Extension {
     system.registerOnTermination(database::close);
     String oldHistorySuffix = SettingsReader.of(system.settings().config()).anyText(Format1Collisions.SUFFIX_KEY);
     new Format1Conversion(database, reserve).run(oldHistorySuffix);
-    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, reserve::look, system.dispatchers().lookup(BLOCKING_DISPATCHER));
     writer = new GroupSyncWriter(database, system.dispatchers().lookup(WRITER_DISPATCHER));
     journal = new JournalStore(database, writer);
+    space = new FolderSpace(database, journal, reserve);
     records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve);
     system.registerOnTermination(records::close);
+    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, this::lookAtDisk,
+        system.dispatchers().lookup(BLOCKING_DISPATCHER));
     snapshots = new SnapshotStore(database, reserve, writer,
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
@@ -97,6 +100,11 @@ public final class RocksPersistence implements Extension {
     writer.reportSyncsTo(listener);
   }
 
+  private void lookAtDisk() {
+    reserve.look();
+    records.followRoom();
+  }
+
   /** Passes stored events to a consumer, in order. Blocks. */
   void replay(String persistenceId, long fromSequenceNr, long toSequenceNr, long max, Consumer<PersistentRepr> replayed) {
     journal.replay(persistenceId, fromSequenceNr, toSequenceNr, max,
@@ -105,6 +113,10 @@ public final class RocksPersistence implements Extension {
 
   JournalStore journal() {
     return journal;
+  }
+
+  FolderSpace space() {
+    return space;
   }
 
   RocksRecords records() {

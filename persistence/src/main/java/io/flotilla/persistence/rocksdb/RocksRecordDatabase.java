@@ -1,15 +1,16 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.SnapshotFiles;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -17,24 +18,23 @@ import org.rocksdb.WriteBatch;
 
 /** The records of one replica, in a RocksDB of their own. */
 final class RocksRecordDatabase implements RecordDatabase {
-  private record Cleared(byte[] start, byte[] end) {}
-
   private final RocksRecords node;
   private final RecordOptions options;
   private final Path folder;
   private final GuardedRocks database;
   private final RangeParts parts = new RangeParts();
-  /** Since the latest checkpoint. */
-  private final List<Cleared> cleared = new ArrayList<>();
+  private final CompactionPass compaction;
   /** Those of the latest checkpoint, or of the snapshot that was opened. */
   private SnapshotChecksums checksums;
   private volatile long sizeBytes;
+  private volatile boolean compactsByItself = true;
 
   RocksRecordDatabase(RocksRecords node, RecordOptions options, Path folder, SnapshotChecksums checksums, RocksDB rocks) {
     this.node = node;
     this.options = options;
     this.folder = folder;
     this.checksums = checksums;
+    this.compaction = new CompactionPass(node.reserve());
     this.database = new GuardedRocks(rocks, folder);
     this.sizeBytes = database.read(RocksRecordDatabase::sizeOf);
   }
@@ -65,7 +65,7 @@ final class RocksRecordDatabase implements RecordDatabase {
     database.use("write", rocks -> {
       rocks.deleteFilesInRanges(rocks.getDefaultColumnFamily(), List.of(start, end), false);
       rocks.deleteRange(options.writes(), start, end);
-      return cleared.add(new Cleared(start, end));
+      return null;
     });
   }
 
@@ -92,7 +92,6 @@ final class RocksRecordDatabase implements RecordDatabase {
     sizeBytes = database.use("write", rocks -> {
       try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true); Checkpoint checkpoint = Checkpoint.create(rocks)) {
         rocks.flush(waiting);
-        maybeCompactCleared(rocks);
         checkpoint.createCheckpoint(target.toString());
       }
       return sizeOf(rocks);
@@ -107,18 +106,9 @@ final class RocksRecordDatabase implements RecordDatabase {
     return node.filesIn(target);
   }
 
-  /**
-   * Files that also have other keys, and the newest files, keep deleted records until a compaction reaches them. A node
-   * without room takes no more data, so that compaction might never come.
-   */
-  private void maybeCompactCleared(RocksDB rocks) throws RocksDBException {
-    List<Cleared> ranges = List.copyOf(cleared);
-    cleared.clear();
-    for (Cleared range : ranges) {
-      if (!node.reserve().hasRoom()) {
-        rocks.compactRange(range.start, range.end);
-      }
-    }
+  @Override
+  public CompactionStep compact() throws IOException {
+    return database.use("compact", compaction::step);
   }
 
   private static long sizeOf(RocksDB rocks) throws RocksDBException {
@@ -135,6 +125,16 @@ final class RocksRecordDatabase implements RecordDatabase {
       rocks.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(limit).build());
       return null;
     });
+  }
+
+  void compactByItself(boolean isAllowed) throws IOException {
+    if (isAllowed != compactsByItself) {
+      compactsByItself = isAllowed; // RocksDB uses an option even if a full disk keeps it from saving that option.
+      database.use("configure", rocks -> {
+        rocks.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!isAllowed).build());
+        return null;
+      });
+    }
   }
 
   int countTables() {

@@ -193,6 +193,20 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
     }
   }
 
+  /**
+   * Without room, only a {@link CompactionPass} may compact. RocksDB's own compactions would take the rest of the disk,
+   * because the latest snapshot keeps the files that they replace.
+   */
+  void followRoom() {
+    for (RocksRecordDatabase database : working) {
+      try {
+        database.compactByItself(reserve.hasRoom());
+      } catch (IOException | IOError e) {
+        RocksOptions.LOG.debug("A database has not saved its options: {}", e.toString());
+      }
+    }
+  }
+
   void onClosed(RocksRecordDatabase database, Path folder) {
     readOnly.remove(database);
     if (working.remove(database)) {

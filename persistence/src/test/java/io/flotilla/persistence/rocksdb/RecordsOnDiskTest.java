@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.ContentWithFiles;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.RecordDatabase;
@@ -80,14 +81,33 @@ class RecordsOnDiskTest {
   }
 
   @Test
-  void withoutRoomAClearedRangeIsFreedByTheNextCheckpointButStaysInAReader() throws IOException {
+  void singleDeletionsBeforeARestartAreFreedOnceACompactionHasRoom() throws IOException {
+    RecordDatabase former = filled(records);
+    SnapshotFiles _ = former.checkpoint();
+    former.write(IntStream.range(0, KEYS).filter(i -> i % 10 != 7)
+        .mapToObj(i -> new RecordDatabase.Change(key(i), Optional.empty())).toList());
+    RecordDatabase database = former.checkpoint().open();
+    long fullBytes = database.sizeBytes();
+
+    freeBytes = 0;
+    assertThat(database.compact()).isEqualTo(CompactionStep.LACKED_ROOM);
+    freeBytes = 1 << 30;
+    assertThat(database.compact()).isEqualTo(CompactionStep.FINISHED);
+
+    SnapshotFiles _ = database.checkpoint();
+    assertThat(database.sizeBytes()).isBetween(fullBytes / 20, fullBytes / 5);
+    assertThat(database.get(key(7))).isEqualTo(value(7));
+    assertThat(database.get(key(8))).isNull();
+  }
+
+  @Test
+  void aClearedRangeIsFreedByACompactionButStaysInAReader() throws IOException {
     RecordDatabase database = filled(records);
     SnapshotFiles _ = database.checkpoint();
     long fullBytes = database.sizeBytes();
     try (RecordDatabase.Reader reader = database.read(key(0), key(KEYS))) {
-      freeBytes = 0;
-      records.reserve().look();
       database.clear(key(0), key(KEYS - 100));
+      assertThat(database.compact()).isEqualTo(CompactionStep.FINISHED);
       SnapshotFiles _ = database.checkpoint();
       assertThat(database.sizeBytes()).isBetween(fullBytes / 20, fullBytes / 5);
       reader.seekBefore(key(8));

@@ -1,6 +1,7 @@
 package io.flotilla.raft.machine.layers;
 
 import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -86,16 +88,31 @@ final class DiskRecords<V> {
   synchronized Spilling.Spill freeze(Layer<V> layer, RecordDatabases databases) {
     below = new Below<>(below.under(layer), below.database);
     List<Layer<V>> layers = below.frozen;
-    return () -> spill(layers, databases);
+    return new Spilling.Spill() {
+      @Override
+      public SnapshotFiles write() throws IOException {
+        return spill(layers, databases, Optional.empty());
+      }
+
+      @Override
+      public Spilling.Spill compacting(Consumer<CompactionStep> listener) {
+        return () -> spill(layers, databases, Optional.of(listener));
+      }
+    };
   }
 
-  private SnapshotFiles spill(List<Layer<V>> layers, RecordDatabases databases) throws IOException {
+  private SnapshotFiles spill(List<Layer<V>> layers, RecordDatabases databases, Optional<Consumer<CompactionStep>> compaction)
+      throws IOException {
     writing.lock();
     try {
       if (below.frozen.isEmpty() || !below.frozen.getFirst().equals(layers.getFirst())) {
         throw new IOException("later changes had to be written before this snapshot could begin");
       }
-      SnapshotFiles files = write(layers, databases).checkpoint();
+      RecordDatabase database = write(layers, databases);
+      if (compaction.isPresent()) {
+        compaction.get().accept(database.compact());
+      }
+      SnapshotFiles files = database.checkpoint();
       drop(layers);
       return files;
     } finally {

@@ -73,11 +73,6 @@ final class ClusterCalls {
 
   CompletionStage<Body> alarm(Call call, AlarmRequest request) {
     NO_ALARMS.unless(request.action() == AlarmAction.GET || request.action() == AlarmAction.DEACTIVATE);
-    return acknowledge(call);
-  }
-
-  /** For the calls that have nothing to do here. */
-  CompletionStage<Body> acknowledge(Call call) {
     Access.Rights _ = context.rightsOf(call);
     return header().thenApply(header -> Body.of(new Done(header)));
   }

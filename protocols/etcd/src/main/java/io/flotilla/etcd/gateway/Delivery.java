@@ -32,6 +32,8 @@ final class Delivery {
   /** In a large revision: where its next page begins, and the size of its unsent events. */
   private Position position;
   private long unsentBytes;
+  /** The size of the events that have been measured, but not yet read again. */
+  private long unreadBytes;
 
   Delivery(GatewayContext context, Call call, Watcher watcher) {
     this.context = context;
@@ -106,22 +108,32 @@ final class Delivery {
 
   /** A client resumes after an error of the kind "unavailable". It then learns of a compaction in the usual way. */
   private CompletionStage<Void> writeLargeRevision(Body head, long wireBytes) {
+    unreadBytes = unsentBytes;
     promise(firstRevision);
     CompletionStage<Void> written = watcher.request.fragment() ? writeFragments()
-        : call.write(head.plus(Body.later(unsentBytes, this::nextPage)), wireBytes);
+        : call.write(head.plus(Body.later(unsentBytes, this::nextMeasuredPage)), wireBytes);
     return written.exceptionallyCompose(failure ->
         failedFuture(EtcdError.in(failure).isPresent() ? EtcdError.TIMED_OUT.exception() : failure));
   }
 
   /** No other response may come between the fragments, because the Go client joins them by their order. */
   private CompletionStage<Void> writeFragments() {
-    return nextPage().thenCompose(events -> {
+    return nextMeasuredPage().thenCompose(events -> {
       unsentBytes -= events.length;
       CompletionStage<Void> written =
           events.length == 0
               ? completedFuture(null)
               : call.write(responseOf(firstRevision, unsentBytes > 0).plus(Body.of(events)));
       return written.thenCompose(_ -> unsentBytes == 0 ? completedFuture(null) : writeFragments());
+    });
+  }
+
+  /** The revision is shorter than measured if the sweep has dropped its previous values in the meantime. */
+  private CompletionStage<byte[]> nextMeasuredPage() {
+    return nextPage().thenApply(events -> {
+      unreadBytes -= events.length;
+      EtcdError.COMPACTED.unless(unreadBytes == 0 || (unreadBytes > 0 && position.revision() == firstRevision));
+      return events;
     });
   }
 
@@ -145,11 +157,22 @@ final class Delivery {
     Entry entry = changes.getFirst().entry();
     long bytes = entry.heldBytes();
     call.hold(bytes);
-    return context.pages.previous(call, entry).whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
+    return previousOf(entry).whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
       List<Change> whole = new ArrayList<>(changes);
-      whole.set(0, new Change(entry, before.entries().stream().findFirst()));
+      whole.set(0, new Change(entry, before));
       return eventsOf(whole);
     });
+  }
+
+  /** As in etcd, an event at the floor is sent even if its previous value is gone. */
+  private CompletionStage<Optional<Entry>> previousOf(Entry entry) {
+    return context.pages.previous(call, entry).thenApply(before -> before.entries().stream().findFirst())
+        .exceptionallyCompose(failure -> EtcdError.in(failure).equals(Optional.of(EtcdError.COMPACTED))
+            ? context.pages.stateForWatcher().thenApply(state -> {
+              EtcdError.COMPACTED.unless(state.floor() == entry.modRevision());
+              return Optional.empty();
+            })
+            : failedFuture(failure));
   }
 
   private static byte[] eventsOf(List<Change> changes) {

@@ -170,7 +170,7 @@ final class Dispatcher {
       case MemberListRequest members     -> cluster.members(members).thenCompose(call::finish);
       case StatusRequest _               -> cluster.status(call).thenCompose(call::finish);
       case AlarmRequest alarm            -> cluster.alarm(call, alarm).thenCompose(call::finish);
-      case DefragmentRequest _           -> cluster.acknowledge(call).thenCompose(call::finish);
+      case DefragmentRequest _           -> maintenance.defragment(call).thenCompose(call::finish);
       case SnapshotRequest _             -> maintenance.snapshot(call);
       case MoveLeaderRequest move        -> maintenance.moveLeader(call, move).thenCompose(call::finish);
       case HealthCheckRequest check      -> cluster.health(call, check);

@@ -2,7 +2,6 @@ package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.etcd.store.EtcdQuery.AtRevision;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Operation;
@@ -14,14 +13,11 @@ import io.flotilla.etcd.wire.KvMessages.KeyRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.RequestOp;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The service KV. A put and a deletion are transactions of one operation. */
 final class KvCalls {
-  private static final Duration SWEEP_POLL = Duration.ofMillis(50);
-
   private final GatewayContext context;
   private final Listings listings;
 
@@ -76,13 +72,7 @@ final class KvCalls {
     context.rightsOf(call).requireWrite(KeySpan.ALL);
     long delayMillis = request.physical() ? 0 : context.settings.sweepDelay().toMillis();
     return context.write(call, new Write.Compact(request.revision(), delayMillis)).thenCompose(outcome -> request.physical()
-        ? awaitSweep(call, request.revision()) : completedFuture(context.done(((Outcome.Accepted) outcome).revision())));
-  }
-
-  private CompletionStage<Body> awaitSweep(Call call, long revision) {
-    call.requireOpen();
-    return context.pages.state(GroupRequest.Kind.QUERY).thenCompose(state -> state.sweptBelow() >= revision
-        ? completedFuture(context.done(state.revision()))
-        : context.self.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
+        ? context.pages.awaitSweep(call, request.revision()).thenApply(state -> context.done(state.revision()))
+        : completedFuture(context.done(((Outcome.Accepted) outcome).revision())));
   }
 }

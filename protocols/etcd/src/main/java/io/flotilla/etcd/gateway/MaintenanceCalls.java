@@ -3,7 +3,12 @@ package io.flotilla.etcd.gateway;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.access.Permissions;
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.node.SpaceReclaimer;
+import io.flotilla.etcd.store.EtcdCommand.SweepNow;
+import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
@@ -15,7 +20,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The calls that only operators may make: snapshots, and the transfer of the leadership. */
+/** The calls that only operators may make: snapshots, defragmentation, and the transfer of the leadership. */
 final class MaintenanceCalls {
   private static final EtcdError BUSY =
       EtcdError.ofFlotilla(Code.UNAVAILABLE, "this node is already sending a snapshot; try again later, or use another node");
@@ -41,6 +46,39 @@ final class MaintenanceCalls {
 
   void onTick(long nowNanos) {
     snapshot.ifPresent(transfer -> transfer.onTick(nowNanos));
+  }
+
+  /** Finishes the latest compaction, and frees its space. As in etcd, that concerns only this node's disk. */
+  CompletionStage<Body> defragment(Call call) {
+    if (!context.access.permits(call, MaintenanceCalls::mayDefragment)) { // Released versions let any user succeed.
+      return context.pages.state(GroupRequest.Kind.STALE_QUERY).thenApply(state -> context.done(state.revision()));
+    }
+    context.access.admitOperator(call, MaintenanceCalls::mayDefragment);
+    return sweepNow(call).thenCompose(state -> reclaim().thenApply(reply -> switch (reply) {
+      case AdminReply.Done _ -> context.done(state.revision());
+      case AdminReply.Conflict(String detail) -> throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, detail).exception();
+      case AdminReply.Unavailable(String detail) -> throw EtcdError.ofFlotilla(Code.UNAVAILABLE, detail).exception();
+      case AdminReply.InProgress _, AdminReply.NotFound _, AdminReply.Invalid _, AdminReply.OutcomeUnknown _ ->
+          throw new IllegalStateException("unexpected reply: " + reply);
+    }));
+  }
+
+  private static boolean mayDefragment(Permissions permissions) {
+    return permissions.admin() || permissions.operate() || permissions.write().contains(Access.SCHEME);
+  }
+
+  /** At a lower level, the sweep comes at its usual time. */
+  private CompletionStage<State> sweepNow(Call call) {
+    return context.self.adopt(new LevelClient(context.node.groups()).read(EtcdGroup.ID)).thenCompose(level ->
+        level.orElseThrow(EtcdError.NO_LEADER::exception) < SweepNow.LEVEL
+            ? context.pages.state(GroupRequest.Kind.QUERY)
+            : context.self.adopt(context.group.send(new SweepNow(), false))
+                .thenCompose(reply -> context.pages.awaitSweep(call, ((State) reply).floor())));
+  }
+
+  private CompletionStage<AdminReply> reclaim() {
+    return context.self.adopt(SpaceReclaimer.of(context.node).map(reclaimer -> reclaimer.reclaim(EtcdGroup.ID::equals))
+        .orElseGet(new AdminReply.Done()::now));
   }
 
   /** Unlike in etcd, any node takes the call, because the leader may have no port. */

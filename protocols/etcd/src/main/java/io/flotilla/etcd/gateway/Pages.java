@@ -20,6 +20,7 @@ import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ final class Pages {
    * clock.
    */
   private static final Kind AT_POSITION = Kind.LEASE_QUERY;
+  private static final Duration SWEEP_POLL = Duration.ofMillis(50);
 
   private final EtcdGroup group;
   private final Leadership leadership;
@@ -61,6 +63,14 @@ final class Pages {
 
   CompletionStage<State> state(Kind kind) {
     return self.adopt(group.state(kind));
+  }
+
+  /** The state once the sweep has reached this floor. */
+  CompletionStage<State> awaitSweep(Call call, long floor) {
+    call.requireOpen();
+    return state(Kind.QUERY).thenCompose(state -> state.sweptBelow() >= floor
+        ? completedFuture(state)
+        : self.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, floor)));
   }
 
   /** With {@code maybeStale}, any replica answers, even without a majority. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param floor new reads and watchers below this revision fail. As in etcd, it is -1 before the first compaction
  * @param waiting an earlier or the current floor, which the sweep may not reach yet
- * @param sweepBelow the sweep takes the changes below this revision. So events at the floor keep their previous values
+ * @param sweepBelow the sweep takes the changes below this revision. {@link FloorSweep} takes over from there
  * @param swept the first change that has not been swept. Reads and watchers before this position cannot continue
  * @param holds those of the backups in progress
  */
@@ -45,6 +45,11 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
     }).orElse(this);
   }
 
+  /** Ends the wait of the current floor. */
+  Compaction hurried() {
+    return waiting.isEmpty() ? this : new Compaction(floor, Optional.empty(), floor, swept, holds);
+  }
+
   Compaction withSwept(Position position) {
     return new Compaction(floor, waiting, sweepBelow, position, holds);
   }
@@ -76,6 +81,11 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
 
   boolean isSweepDue() {
     return swept.revision() < sweepLimit();
+  }
+
+  /** Whether all changes below {@code sweepBelow} are swept, and no backup reads an earlier revision. */
+  boolean hasReachedFloor() {
+    return swept.revision() == sweepBelow && holds.stream().allMatch(held -> held.revision() >= sweepBelow);
   }
 
   /** When there is work next, or {@code Long.MAX_VALUE}. */

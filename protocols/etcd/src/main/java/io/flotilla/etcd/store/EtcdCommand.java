@@ -1,6 +1,7 @@
 package io.flotilla.etcd.store;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.util.List;
 
 /** The commands in the group's log. Each may arrive twice or late. */
@@ -27,6 +28,12 @@ public sealed interface EtcdCommand {
    * earlier ones.
    */
   record RaiseRevision(long revision) implements EtcdCommand {}
+
+  /** Begins the sweep up to the floor, without waiting for reads in progress. */
+  @Since(SweepNow.LEVEL)
+  record SweepNow() implements EtcdCommand {
+    public static final int LEVEL = 5;
+  }
 
   /** Sets the URL of a node's port. It is empty if the node has none. */
   record Announce(String node, String url) implements EtcdCommand {}

@@ -64,6 +64,7 @@ public final class EtcdMachine implements StateMachine {
       case EtcdCommand.HoldSweep(long id, long millis) ->
           space.use(space.compaction().holding(new Compaction.Hold(id, space.revision(), timeMillis + millis))
               .withoutHoldsEndedAt(timeMillis));
+      case EtcdCommand.SweepNow _ -> space.use(space.compaction().hurried());
       case EtcdCommand.RaiseRevision(long revision) -> space.raiseTo(revision);
       case EtcdCommand.Announce(String node, String url) -> announce(node, url);
       case EtcdCommand.ImportStep step -> refusal = state.loader().apply(step);
@@ -94,6 +95,13 @@ public final class EtcdMachine implements StateMachine {
     }
     space.use(space.compaction().advancedTo(space.timeMillis()).withoutHoldsEndedAt(space.timeMillis()));
     sweptBytes += space.sweep(maxChanges);
+    if (isFloorSweepDue()) {
+      sweptBytes += space.sweepFloor(maxChanges);
+    }
+  }
+
+  private boolean isFloorSweepDue() {
+    return level >= FloorSweep.LEVEL && state.space().isFloorSweepDue();
   }
 
   private void announce(String node, String url) {
@@ -110,7 +118,7 @@ public final class EtcdMachine implements StateMachine {
   @Override
   public Optional<Alarm> alarm() {
     KeySpace space = state.space();
-    long dueMillis = Math.min(space.compaction().dueMillis(),
+    long dueMillis = Math.min(isFloorSweepDue() ? 0 : space.compaction().dueMillis(),
         space.leases.nextToEnd().map(Lease::deadlineMillis).orElse(Long.MAX_VALUE));
     return dueMillis == Long.MAX_VALUE || isClosed() ? Optional.empty()
         : Optional.of(new Alarm(Math.min(dueMillis, space.timeMillis() + SAVE_TIME_MILLIS), alarmCommand));
@@ -159,7 +167,8 @@ public final class EtcdMachine implements StateMachine {
 
   private EtcdReply describe() {
     KeySpace space = state.space();
-    return new EtcdReply.State(space.revision(), space.compaction().floor(), space.compaction().swept().revision(),
+    long sweptBelow = space.compaction().swept().revision() - (isFloorSweepDue() ? 1 : 0);
+    return new EtcdReply.State(space.revision(), space.compaction().floor(), sweptBelow,
         space.usage(), space.leases.count(), state.loader().current());
   }
 

@@ -15,6 +15,7 @@ final class KeySpace {
   private Position end = Position.after(1);
   private Usage usage = Usage.NONE;
   private Compaction compaction = Compaction.NONE;
+  private FloorSweep floorSweep = FloorSweep.NONE;
   private long timeMillis;
 
   long revision() {
@@ -36,6 +37,19 @@ final class KeySpace {
 
   void use(Compaction next) {
     compaction = next;
+  }
+
+  void use(FloorSweep next) {
+    floorSweep = next;
+  }
+
+  FloorSweep floorSweep() {
+    return floorSweep;
+  }
+
+  /** Whether the sweep has removed nothing that a read at this position needs. */
+  boolean isReadable(Position at) {
+    return !at.isBefore(compaction.swept()) && !at.isBefore(floorSweep.readableFrom());
   }
 
   /** The group's time at the latest command. */
@@ -112,6 +126,35 @@ final class KeySpace {
     usage = usage.without(freedBytes);
     compaction = compaction.withSwept(next);
     return freedBytes;
+  }
+
+  boolean isFloorSweepDue() {
+    return floorSweep.next().revision() <= compaction.sweepBelow() && compaction.hasReachedFloor();
+  }
+
+  /** Continues the {@link FloorSweep}, which must be due, with up to this many changes. Returns the bytes that it has freed. */
+  long sweepFloor(int maxChanges) {
+    Position first = compaction.swept();
+    Position afterFloor = Position.after(first.revision());
+    boolean hasBegun = first.isBefore(floorSweep.next());
+    if (!hasBegun && hasReplacedLittle(first, afterFloor)) {
+      floorSweep = new FloorSweep(afterFloor, floorSweep.readableFrom());
+      return 0;
+    }
+    List<Change> changes = new ArrayList<>();
+    Position next = versions.visitLog(hasBegun ? floorSweep.next() : first, afterFloor,
+        change -> changes.size() < maxChanges && changes.add(change));
+    long freedBytes = changes.stream().mapToLong(versions::dropPrevious).sum();
+    usage = usage.without(freedBytes);
+    floorSweep = new FloorSweep(next, afterFloor);
+    return freedBytes;
+  }
+
+  private boolean hasReplacedLittle(Position from, Position to) {
+    List<Change> changes = new ArrayList<>();
+    Position next = versions.visitLog(from, to, change -> changes.size() < FloorSweep.MAX_KEPT_CHANGES && changes.add(change));
+    long bytes = changes.stream().flatMap(change -> change.previous().stream()).mapToLong(Entry::dataBytes).sum();
+    return next.equals(to) && bytes <= FloorSweep.MAX_KEPT_BYTES;
   }
 
   /** Skips the revisions up to this one, and compacts the history at once. */

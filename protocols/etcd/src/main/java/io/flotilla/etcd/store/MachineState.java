@@ -16,7 +16,7 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
   private static final RecordCodec<Part> PARTS = RecordCodec.of(Part.class);
 
   /** A snapshot has the rows, unless they are in its files, then the leases, and then the rest. */
-  sealed interface Part {}
+  sealed interface Part permits RowPart, LeasePart, LastPart, FloorSweep {}
 
   record RowPart(byte[] key, byte[] row) implements Part {}
 
@@ -35,6 +35,9 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
     if (!space.rows.isOnDisk()) {
       parts.addAll(space.rows.allInMemory(), RowPart::new);
     }
+    if (!space.floorSweep().equals(FloorSweep.NONE)) {
+      parts.add(space.floorSweep());
+    }
     return parts.addAll(space.leases.view(), (_, lease) -> new LeasePart(lease))
         .endWith(new LastPart(space.rows.isOnDisk(), space.revision(), space.timeMillis(), space.usage(),
             space.compaction(), loader.current(), sessions.all(), new TreeMap<>(members)));
@@ -47,6 +50,7 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
       switch (parts.next()) {
         case RowPart(byte[] key, byte[] row) -> space.rows.put(key, row);
         case LeasePart(Lease lease) -> space.leases.put(lease);
+        case FloorSweep floorSweep -> space.use(floorSweep);
         case LastPart last -> {
           parts.verify("etcd's keys");
           read(last, files);

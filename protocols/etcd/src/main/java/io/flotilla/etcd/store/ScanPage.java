@@ -31,9 +31,7 @@ final class ScanPage {
           .or(() -> Optional.of(page.read(space, Position.after(revision))));
       case EtcdQuery.AtPosition(var at) when space.end().isBefore(at) -> Optional.empty();
       case EtcdQuery.AtPosition(var at) ->
-          Optional.of(at.isBefore(space.compaction().swept())
-              ? new Outcome.Refused(Outcome.Reason.COMPACTED)
-              : page.read(space, at));
+          Optional.of(space.isReadable(at) ? page.read(space, at) : new Outcome.Refused(Outcome.Reason.COMPACTED));
     };
   }
 

@@ -147,6 +147,17 @@ final class Versions {
     return change.entry().exists() ? replacedBytes : replacedBytes + remove(change.entry());
   }
 
+  /** Removes the version of an earlier revision that this change has replaced, but keeps the change. Returns its bytes. */
+  long dropPrevious(Change change) {
+    Entry entry = change.entry();
+    Optional<Entry> previous = change.previous().filter(replaced -> replaced.modRevision() < entry.modRevision());
+    if (previous.isEmpty()) {
+      return 0;
+    }
+    rows.put(Rows.log(entry.position()), LOGGED.encode(new Logged(entry.key(), entry.version(), Optional.empty())));
+    return remove(previous.get());
+  }
+
   private long remove(Entry entry) {
     rows.remove(Rows.index(entry.key(), entry.position()));
     if (entry.version().valueBytes() > 0) {

@@ -7,6 +7,9 @@ import io.flotilla.etcd.store.EtcdReply.Outcomes;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.Outcome.Reason;
 import io.flotilla.raft.machine.Spilling;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +19,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits and the order of the rows. The simulation and the comparison with a real etcd check the rest. */
 class EtcdMachineTest {
@@ -64,6 +69,62 @@ class EtcdMachineTest {
         EtcdQuery.Scan.of(KeySpan.only("absent".getBytes(UTF_8)), new EtcdQuery.AtRevision(0)),
         EtcdQuery.Scan.of(KeySpan.ALL, new EtcdQuery.AtRevision(0)));
     assertThat(spilling.answersFromMemory(new byte[] {-1})).isFalse();
+  }
+
+  /** Returns the revision of the deletion. */
+  private long putDeleteAndCompact(int level, int valueBytes, Runnable beforeDeletion) {
+    machine.useLevel(level);
+    Stream.of("a", "b", "c").forEach(key -> put(key, valueBytes, 0));
+    beforeDeletion.run();
+    long revision = ((Outcome.Executed) write(Transaction.of(new Operation.Delete(KeySpan.ALL)))).revision();
+    write(new Write.Compact(revision, 0));
+    return revision;
+  }
+
+  /** Takes one change at a time, and continues from a snapshot after each. */
+  private State sweep() throws IOException {
+    while (machine.alarm().filter(alarm -> alarm.timeMillis() == 0).isPresent()) {
+      apply(new EtcdCommand.Expire(1));
+      ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+      machine.snapshot().writeTo(snapshot);
+      machine.restore(new ByteArrayInputStream(snapshot.toByteArray()));
+    }
+    return (State) ask(new EtcdQuery.GetState());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 500000, 3", "4, 500000, 1500006", "5, 100, 306"})
+  void fromLevel5TheSweepDropsLargeValuesThatWereDeletedAtTheFloor(int level, int valueBytes, long storedBytes)
+      throws IOException {
+    long floor = putDeleteAndCompact(level, valueBytes, () -> { });
+
+    assertThat(sweep()).returns(floor, State::sweptBelow).returns(storedBytes, state -> state.usage().storedBytes());
+
+    put("d", 1, 0);
+    write(new Write.Compact(floor + 1, 0));
+    assertThat(sweep().usage()).isEqualTo(new Usage(1, 2, 2));
+  }
+
+  @Test
+  void theEventsAtTheFloorOutliveTheirPreviousValuesButEarlierReadsDoNot() throws IOException {
+    long floor = putDeleteAndCompact(5, 500_000, () -> { });
+    sweep();
+
+    EtcdReply.Changes page = (EtcdReply.Changes) ask(new EtcdQuery.ReadChanges(KeySpan.ALL, Position.startOf(floor), floor,
+        new EtcdQuery.Wanted(true, true, true, true)));
+
+    assertThat(page.changes()).hasSize(3).allMatch(change -> !change.entry().exists() && change.previous().isEmpty());
+    assertThat(ask(EtcdQuery.Scan.of(KeySpan.ALL, new EtcdQuery.AtPosition(Position.startOf(floor)))))
+        .isEqualTo(new Outcome.Refused(Reason.COMPACTED));
+  }
+
+  @Test
+  void aBackupJustBelowTheFloorKeepsItsValues() throws IOException {
+    putDeleteAndCompact(5, 500_000, () -> apply(new EtcdCommand.HoldSweep(1, 60_000)));
+    assertThat(sweep().usage().storedBytes()).isEqualTo(1_500_006);
+
+    apply(new EtcdCommand.HoldSweep(1, 0));
+    assertThat(sweep().usage().storedBytes()).isEqualTo(3);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.world;
 
+import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.SnapshotFiles;
@@ -104,6 +105,12 @@ final class SimulatedDatabase implements RecordDatabase {
 
   private void apply(Change change) {
     byte[] _ = change.value().isPresent() ? records.put(change.key(), change.value().get()) : records.remove(change.key());
+  }
+
+  /** The map keeps no deleted record. */
+  @Override
+  public CompactionStep compact() {
+    return CompactionStep.FINISHED;
   }
 
   @Override

@@ -24,7 +24,8 @@ public final class EtcdScenarios {
         new Scenario("ET13", "EtcdSnapshots", OperatorScenarios::snapshotsDuringWrites),
         new Scenario("ET14", "TheLastEtcdNode", OperatorScenarios::lastNode),
         new Scenario("ET15", "MovedEtcdLeader", OperatorScenarios::movedLeader),
-        new Scenario("ET16", "DescendingRanges", KeyScenarios::descendingRanges));
+        new Scenario("ET16", "DescendingRanges", KeyScenarios::descendingRanges),
+        new Scenario("ET17", "LargeDeletionAtTheFloor", KeyScenarios::largeDeletionAtTheFloor));
   }
 
   public static Scenario swarm() {

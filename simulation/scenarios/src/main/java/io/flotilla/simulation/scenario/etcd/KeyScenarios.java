@@ -76,6 +76,21 @@ final class KeyScenarios {
     require(story.await(story.kv.list(node, 3)), EtcdStory.PROGRESS, "the list fails");
   }
 
+  /** A compaction at the revision of a large deletion frees its values, although no later revision follows. */
+  static void largeDeletionAtTheFloor(World world) {
+    int valueBytes = 160_000;
+    EtcdStory story = new EtcdStory(world, EtcdStory.SMALL_PAGES, "", 16 << 20);
+    for (int number = 0; number < 7; number++) {
+      story.expectSuccess(story.kv.put(story.leader(), "k" + number, 0, valueBytes));
+    }
+    story.expectSuccess(story.kv.delete(story.leader(), KeySpan.ofPrefix(Kv.bytes("k"))));
+
+    story.compactAll();
+
+    Usage usage = story.state().usage();
+    require(usage.storedBytes() < valueBytes, "Swept history", "the sweep has left %s at the floor", usage);
+  }
+
   /** A descending range is exact with any limit, although it is larger than the gateway's memory for answers. */
   static void descendingRanges(World world) {
     EtcdStory story = new EtcdStory(world, world.random().nextBoolean() ? EtcdStory.SMALL_PAGES : PageLimits.USUAL, "");

@@ -4,6 +4,7 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.kv.KvReply;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.Reclamation;
 import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.kv.KvSimulation;
 import io.flotilla.simulation.linearizability.Call;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Disks of a store become full, and later have space again. The nodes must recover without help. */
 public final class FullDiskScenarios {
@@ -23,6 +25,7 @@ public final class FullDiskScenarios {
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final Duration UNTIL_BACK = Duration.ofSeconds(30);
   private static final int WRITES = 30;
+  private static final String LONG_LOG = "flotilla.raft { snapshot-after-entries = 10000, retain-log-size = 1 MiB }";
 
   private FullDiskScenarios() {}
 
@@ -31,7 +34,8 @@ public final class FullDiskScenarios {
         KvStory.of("FD1", "OneDiskFull", 3, LinkConditions.RELIABLE, FullDiskScenarios::oneDiskFull),
         KvStory.of("FD2", "MostDisksShort", 3, LinkConditions.RELIABLE, FullDiskScenarios::mostDisksShort),
         KvStory.of("FD3", "OneShortAndOneAway", 3, LinkConditions.RELIABLE, FullDiskScenarios::oneShortAndOneAway),
-        KvStory.of("FD4", "AllDisksFull", 3, LinkConditions.RELIABLE, FullDiskScenarios::allDisksFull));
+        KvStory.of("FD4", "AllDisksFull", 3, LinkConditions.RELIABLE, FullDiskScenarios::allDisksFull),
+        KvStory.of("FD5", "ReclaimedLogs", group -> group.peers(3).config(LONG_LOG), FullDiskScenarios::reclaimedLogs));
   }
 
   /** The disk of one node becomes short of space, then full. Every write is still applied, and the node catches up afterwards. */
@@ -92,6 +96,35 @@ public final class FullDiskScenarios {
     group.expectService(UNTIL_BACK);
     KvStory.expectValue("v", store.newClient().get("a"));
     Outcome _ = store.newClient().get("k");   // checked with the whole history at the end
+  }
+
+  /** Two replicas give up their logs while the third is down. It still catches up, and a crash of all loses nothing. */
+  private static void reclaimedLogs(KvSimulation store) {
+    Simulation group = store.group();
+    List<PeerId> peers = shuffled(group);
+    expectWritten(store, "a");
+    group.crash(peers.getFirst());
+    for (int i = 0; i < WRITES; i++) {
+      Outcome _ = store.newClient().insist("large", new Call.Put(i + ".".repeat(2_000)));
+    }
+    expectWritten(store, "b");
+    group.advance(UNTIL_KNOWN);
+    peers.subList(1, 3).forEach(peer -> expectReclaimed(group, peer));
+    group.restart(peers.getFirst());
+    group.runUntil(Simulation::converged, UNTIL_BACK);
+    peers.forEach(group::crash);
+    peers.forEach(group::restart);
+    group.expectService(UNTIL_BACK);
+    KvStory.expectValue("v", store.newClient().get("b"));
+  }
+
+  private static void expectReclaimed(Simulation group, PeerId peer) {
+    long before = group.logBytes(peer);
+    OptionalLong applied = OptionalLong.of(group.state(peer).orElseThrow().lastApplied());
+    group.node(peer).deliver(Simulation.service("g1"),
+        new Reclamation.Reclaim(applied, Long.MAX_VALUE, group.world().ref("reclaimer", _ -> { })));
+    require(group.until(() -> group.logBytes(peer) < before / 4, UNTIL_BACK), "Full disks",
+        "%s keeps its log of %d bytes", peer, before);
   }
 
   private static void expectWritten(KvSimulation store, String key) {
