@@ -3,8 +3,8 @@ package io.flotilla.spring;
 import io.flotilla.client.AsyncFlotilla;
 import io.flotilla.client.Lock;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,9 +16,10 @@ import java.util.function.Supplier;
 final class Acquisitions {
   private static final Duration UNLOCK_LIMIT = Duration.ofSeconds(5);
 
+  private record Acquisition(CompletableFuture<?> request, CompletableFuture<Void> end) {}
+
   private final AsyncFlotilla store;
-  /** Each request, with its end. */
-  private final Map<CompletableFuture<?>, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
+  private final Set<Acquisition> open = ConcurrentHashMap.newKeySet();
   private boolean isClosed;
 
   Acquisitions(AsyncFlotilla store) {
@@ -38,9 +39,11 @@ final class Acquisitions {
       return CompletableFuture.failedFuture(closedException());
     }
     CompletableFuture<T> request = call.get();
-    CompletionStage<Void> end = request.thenApply(lockIn).exceptionally(failure -> Optional.empty()).thenCompose(Acquisitions::endOf);
-    open.put(request, end.toCompletableFuture());
-    end.thenRun(() -> open.remove(request));
+    CompletionStage<Void> end =
+        request.thenApply(lockIn).exceptionally(failure -> Optional.empty()).thenCompose(Acquisitions::endOf);
+    Acquisition acquisition = new Acquisition(request, end.toCompletableFuture());
+    open.add(acquisition);
+    end.thenRun(() -> open.remove(acquisition));
     return request;
   }
 
@@ -54,8 +57,8 @@ final class Acquisitions {
     synchronized (this) {
       isClosed = true;
     }
-    open.keySet().forEach(request -> request.completeExceptionally(closedException()));
-    CompletableFuture.allOf(open.values().toArray(CompletableFuture<?>[]::new))
+    open.forEach(acquisition -> acquisition.request().completeExceptionally(closedException()));
+    CompletableFuture.allOf(open.stream().map(Acquisition::end).toArray(CompletableFuture<?>[]::new))
         .completeOnTimeout(null, UNLOCK_LIMIT.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
