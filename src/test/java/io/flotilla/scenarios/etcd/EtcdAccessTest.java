@@ -40,7 +40,8 @@ class EtcdAccessTest {
           try kube put config/a 1 --lease "$lease"
           try shop put shop/a 2
           try shop get config/a
-          for refused in 'put config/a 3' 'put other/a 3' 'get --prefix sho' 'del --from-key shop/' 'compact 2' 'lock l true' "lease revoke $lease"; do
+          for refused in 'put config/a 3' 'put other/a 3' 'get --prefix sho' 'del --from-key shop/' 'compact 2' 'lock l true' \
+              "put shop/b 3 --lease $lease" "lease revoke $lease"; do
             try shop $refused
           done | uniq -c
           printf '\\n\\nput config/a 3\\n\\n' | try shop txn
@@ -55,7 +56,7 @@ class EtcdAccessTest {
           """.formatted(authority.certificate(), token));
 
       assertThat(result.out().lines().map(String::strip)).as(result.err())
-          .containsExactly("OK", "OK", "1", "7 permission denied",
+          .containsExactly("OK", "OK", "1", "8 permission denied",
           "permission denied", "1", "user name is empty", "authentication failed, invalid user ID or password",
           "permission denied", "\"value\":\"Mg==\"", "\"value\":\"Mg==\"", "invalid auth token");
     }

@@ -57,6 +57,10 @@ public final class Access {
       EtcdError.PERMISSION_DENIED.unless(!writable.isEmpty());
     }
 
+    boolean mayWriteAll() {
+      return isWithinOne(writable, KeySpan.ALL);
+    }
+
     private static boolean isWithinOne(List<KeySpan> spans, KeySpan keys) {
       for (KeySpan span : spans) {
         if (span.contains(keys)) {

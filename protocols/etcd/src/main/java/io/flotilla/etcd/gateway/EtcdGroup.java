@@ -1,5 +1,7 @@
 package io.flotilla.etcd.gateway;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
@@ -32,14 +34,21 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
   private static final EtcdError TOO_MANY_LEASES =
       EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "there may be at most %d leases".formatted(Bounds.USUAL.maxLeases()));
 
-  /** {@code addsData} is false for a command that a full group must accept. */
+  /**
+   * {@code addsData} is false for a command that a full group must accept. An upgrade raises the nodes before the group.
+   * In between, the group cannot read a restricted write, and gets the batch again in the form of its own level.
+   */
   public CompletionStage<EtcdReply> send(EtcdCommand command, boolean addsData) {
-    return send(addsData ? GroupRequest.Kind.COMMAND : GroupRequest.Kind.RECLAIMING_COMMAND,
-        EtcdCommand.CODEC.encode(command), false);
+    GroupRequest.Kind kind = addsData ? GroupRequest.Kind.COMMAND : GroupRequest.Kind.RECLAIMING_COMMAND;
+    return send(kind, EtcdCommand.CODEC.encode(command), false)
+        .thenCompose(reply -> reply instanceof Malformed && command instanceof EtcdCommand.Batch batch
+            ? send(kind, EtcdCommand.CODEC.encode(batch.unrestricted()), false)
+            : completedFuture(reply))
+        .thenApply(EtcdGroup::unlessRefused);
   }
 
   public CompletionStage<EtcdReply> ask(EtcdQuery query, GroupRequest.Kind kind) {
-    return send(kind, EtcdQuery.CODEC.encode(query), true);
+    return send(kind, EtcdQuery.CODEC.encode(query), true).thenApply(EtcdGroup::unlessRefused);
   }
 
   public CompletionStage<State> state(GroupRequest.Kind kind) {
@@ -48,7 +57,7 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
 
   private CompletionStage<EtcdReply> send(GroupRequest.Kind kind, byte[] payload, boolean waitsForRoom) {
     return groups.send(new GroupRequest(ID, kind, payload, limit, waitsForRoom)).thenApply(reply -> switch (reply) {
-      case GroupReply.Answered(byte[] result) -> unlessRefused(EtcdReply.CODEC.decodeTrusted(result));
+      case GroupReply.Answered(byte[] result) -> EtcdReply.CODEC.decodeTrusted(result);
       case GroupReply.NotApplied(var reason) -> throw errorOf(reason).exception();
       case GroupReply.TooLarge _ -> throw EtcdError.TOO_LARGE.exception();
       case GroupReply.Failed _ -> throw EtcdError.BUG.exception();

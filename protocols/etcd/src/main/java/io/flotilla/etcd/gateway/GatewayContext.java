@@ -93,9 +93,19 @@ final class GatewayContext {
 
   /** A transaction without puts and deletions is a query. */
   CompletionStage<Outcome.Executed> execute(Call call, Transaction transaction) {
-    CompletionStage<? extends EtcdReply> reply =
-        transaction.mayChangeKeys() ? write(call, transaction) : pages.ask(new Evaluate(transaction, Bounds.USUAL));
+    CompletionStage<? extends EtcdReply> reply = transaction.mayChangeKeys()
+        ? write(call, maybeRestrict(call, transaction))
+        : pages.ask(new Evaluate(transaction, Bounds.USUAL));
     return reply.thenApply(Outcome.Executed.class::cast);
+  }
+
+  /** Only the group knows which keys a lease has at the moment of the write. So the caller's rights travel along. */
+  private Write maybeRestrict(Call call, Transaction transaction) {
+    if (!transaction.namesLease(_ -> true) || node.folderLevel() < Write.Restricted.LEVEL) {
+      return transaction;
+    }
+    Access.Rights rights = rightsOf(call);
+    return rights.mayWriteAll() ? transaction : new Write.Restricted(transaction, rights.writable());
   }
 
   /** Decides the conditions of a transaction that only reads, at any replica. */

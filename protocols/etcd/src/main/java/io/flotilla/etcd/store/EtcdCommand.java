@@ -12,7 +12,13 @@ public sealed interface EtcdCommand {
    * Writes that were waiting at a gateway. A session has one batch in progress, so each batch confirms the reply to the
    * one before.
    */
-  record Batch(long session, long sequence, Bounds bounds, List<Write> writes) implements EtcdCommand {}
+  record Batch(long session, long sequence, Bounds bounds, List<Write> writes) implements EtcdCommand {
+    /** The same batch for a group below {@link Write.Restricted#LEVEL}. */
+    public Batch unrestricted() {
+      return new Batch(session, sequence, bounds, writes.stream()
+          .map(write -> write instanceof Write.Restricted restricted ? restricted.transaction() : write).toList());
+    }
+  }
 
   /** The alarm. It ends the leases that are due, and sweeps up to this many changes. */
   record Expire(int maxChanges) implements EtcdCommand {}

@@ -90,6 +90,20 @@ final class Leases {
     return keysOf(id, NOTHING, Long.MAX_VALUE);
   }
 
+  /** Skips from span to span, so the work does not grow with the number of the lease's keys. */
+  boolean hasKeyOutside(long id, List<KeySpan> spans) {
+    List<byte[]> next = keysOf(id, NOTHING, 1);
+    while (!next.isEmpty()) {
+      byte[] key = next.getFirst();
+      Optional<KeySpan> around = spans.stream().filter(span -> span.contains(key)).findFirst();
+      if (around.isEmpty()) {
+        return true;
+      }
+      next = around.get().hasEnd() ? keysOf(id, around.get().end(), 1) : List.of();
+    }
+    return false;
+  }
+
   long count() {
     return byId.count();
   }

@@ -1,6 +1,7 @@
 package io.flotilla.etcd.store;
 
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** All conditions see the keys before the transaction, also those of nested ones. Operations see the earlier operations. */
@@ -51,6 +52,11 @@ public record Transaction(List<Condition> conditions, List<Operation> then, List
       };
     }
     return bytes;
+  }
+
+  /** Whether a put in any branch names a lease for which the test holds. */
+  public boolean namesLease(LongPredicate test) {
+    return has(operation -> operation instanceof Operation.Put put && put.lease() != 0 && test.test(put.lease()));
   }
 
   public boolean mayChangeKeys() {

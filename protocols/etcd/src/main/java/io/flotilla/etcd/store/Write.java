@@ -1,9 +1,11 @@
 package io.flotilla.etcd.store;
 
+import io.flotilla.codec.Since;
 import java.util.List;
 
 /** What a gateway asks the group to do for one request. The result is an {@link Outcome}. */
-public sealed interface Write permits Transaction, Write.Compact, Write.Grant, Write.Revoke, Write.Renew, Write.Inspect {
+public sealed interface Write permits Transaction, Write.Compact, Write.Grant, Write.Revoke, Write.Renew, Write.Inspect,
+    Write.Restricted {
   /**
    * Raises the floor. The sweep follows after the delay, or after up to twice that time if an earlier floor still
    * waits.
@@ -19,6 +21,34 @@ public sealed interface Write permits Transaction, Write.Compact, Write.Grant, W
 
   /** Changes nothing. It is a write because only commands know the group's time. */
   record Inspect(long lease) implements Write {}
+
+  /**
+   * A transaction that may attach keys only to leases whose keys are all in the {@code permitted} spans. Otherwise a
+   * user could add a key to another user's lease, and that user could no longer revoke it.
+   */
+  @Since(Restricted.LEVEL)
+  record Restricted(Transaction transaction, List<KeySpan> permitted) implements Write {
+    public static final int LEVEL = 5;
+
+    @Override
+    public long sizeBytes() {
+      long bytes = transaction.sizeBytes();
+      for (KeySpan span : permitted) {
+        bytes += span.sizeBytes();
+      }
+      return bytes;
+    }
+
+    @Override
+    public boolean addsData() {
+      return transaction.addsData();
+    }
+
+    @Override
+    public boolean isHeavy() {
+      return transaction.isHeavy();
+    }
+  }
 
   /** About its size in a command. */
   default long sizeBytes() {

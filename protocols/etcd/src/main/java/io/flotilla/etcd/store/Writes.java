@@ -1,18 +1,27 @@
 package io.flotilla.etcd.store;
 
 import io.flotilla.etcd.store.Outcome.Reason;
+import java.util.List;
 
 /** Applies the writes of one command. */
 record Writes(KeySpace space, Bounds bounds) {
   Outcome apply(Write write) {
     return switch (write) {
       case Transaction transaction -> Execution.run(transaction, space, bounds);
+      case Write.Restricted ofUser -> runIfPermitted(ofUser.transaction(), ofUser.permitted());
       case Write.Compact compact   -> compact(compact);
       case Write.Grant grant       -> grant(grant);
       case Write.Revoke revoke     -> revoke(revoke);
       case Write.Renew(long id)    -> renew(id);
       case Write.Inspect(long id)  -> describe(id);
     };
+  }
+
+  private Outcome runIfPermitted(Transaction transaction, List<KeySpan> permitted) {
+    if (transaction.namesLease(lease -> space.leases.hasKeyOutside(lease, permitted))) {
+      return new Outcome.Refused(Reason.NOT_PERMITTED);
+    }
+    return apply(transaction);
   }
 
   private Outcome compact(Write.Compact compact) {
@@ -41,7 +50,7 @@ record Writes(KeySpace space, Bounds bounds) {
     if (space.leases.find(revoke.lease()).isEmpty()) {
       return new Outcome.Refused(Reason.LEASE_NOT_FOUND);
     }
-    if (!space.leases.keysOf(revoke.lease()).stream().allMatch(key -> revoke.permitted().stream().anyMatch(span -> span.contains(key)))) {
+    if (space.leases.hasKeyOutside(revoke.lease(), revoke.permitted())) {
       return new Outcome.Refused(Reason.NOT_PERMITTED);
     }
     space.endLease(revoke.lease());

@@ -127,6 +127,23 @@ class EtcdMachineTest {
     assertThat(sweep().usage().storedBytes()).isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({"a b c, true", "c a1 b a, true", "'', true", "b c, false", "a c, false", "a b, false", "a b1 c, false"})
+  void aKeyJoinsALeaseOnlyIfAllItsKeysArePermitted(String prefixes, boolean isPermitted) {
+    machine.useLevel(Write.Restricted.LEVEL);
+    Stream.of(1, 2).forEach(lease -> write(new Write.Grant(lease, 60)));
+    Stream.of("a1", "b", "c1").forEach(key -> put(key, 1, 1));
+    put("of another lease", 1, 2);
+    Write put = new Write.Restricted(Transaction.of(new Operation.Put("b".getBytes(UTF_8), NONE, 1)),
+        Stream.of(prefixes.split(" ")).map(prefix -> KeySpan.ofPrefix(prefix.getBytes(UTF_8))).toList());
+
+    if (isPermitted) {
+      assertThat(write(put)).isInstanceOf(Outcome.Executed.class);
+    } else {
+      expectRefusal(Reason.NOT_PERMITTED, put);
+    }
+  }
+
   @Test
   void aTransactionBeyondTheBoundsChangesNothing() {
     Stream.of("a", "b", "c", "d").forEach(key -> put(key, 60, 0));

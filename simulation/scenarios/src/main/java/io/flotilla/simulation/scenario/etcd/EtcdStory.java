@@ -72,11 +72,19 @@ final class EtcdStory {
   }
 
   EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes) {
+    this(world, limits, config, maxAnswerBytes, Access.OFF);
+  }
+
+  EtcdStory(World world, Access access) {
+    this(world, SMALL_PAGES, "", MAX_ANSWER_BYTES, access);
+  }
+
+  private EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes, Access access) {
     this.world = world;
     settings = new GatewaySettings(Duration.ofSeconds(3), 128, 1_000, maxAnswerBytes, SWEEP_DELAY, Optional.empty());
     model = new ModelStore(world);
     kv = new KvClient(this);
-    cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits));
+    cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits, access));
     world.nodes().forEach(Node::start);
     expect(() -> cluster.leader(EtcdGroup.ID).isPresent()
         && nodes().stream().allMatch(node -> cluster.whyNotReady(node.id()).isEmpty()), "etcd's keys get no group");
@@ -104,8 +112,8 @@ final class EtcdStory {
     }
   }
 
-  private Service startService(NodeContext context, PageLimits limits) {
-    Gateway gateway = new Gateway(context, settings, Access.OFF, new GatewayWatch(context.self().id()), SPOOL);
+  private Service startService(NodeContext context, PageLimits limits, Access access) {
+    Gateway gateway = new Gateway(context, settings, access, new GatewayWatch(context.self().id()), SPOOL);
     gateways.put(context.self().id(), gateway);
     EtcdService service = EtcdService.withGateway(context, gateway, "http://" + context.self().id(), limits);
     return new Service() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The keys and leases as the log makes them, without pages, layers or a sweep. It never forgets a change. */
 final class ModelStore {
@@ -99,6 +100,12 @@ final class ModelStore {
   private void apply(Write write, long timeMillis) {
     switch (write) {
       case Transaction transaction -> run(transaction);
+      case Write.Restricted(var transaction, var permitted) -> {
+        Stream<Kv> foreign = now().stream().filter(kv -> permitted.stream().noneMatch(kv::isIn));
+        if (foreign.noneMatch(kv -> transaction.namesLease(lease -> lease == kv.lease()))) {
+          run(transaction);
+        }
+      }
       case Write.Compact(long wanted, _) -> floor = wanted <= revision ? Math.max(floor, wanted) : floor;
       case Write.Grant(long lease, long seconds) -> {
         ttlSeconds.put(lease, seconds);
