@@ -204,6 +204,33 @@ class EtcdLimitsTest {
     }
   }
 
+  /** The answers exceed the connection's part of the memory, and each one takes seconds. */
+  @Test
+  void aSlowConnectionLosesOnlyTheStreamThatItsClientDoesNotRead() throws IOException {
+    grpc.call(Method.PUT, putOf("slow", LARGE_BYTES));
+    String range = "{'key':'%s'}".formatted(base64("slow"));
+    try (SlowLine line = new SlowLine(cluster.port("n1"), 2_000_000); GrpcClient slow = new GrpcClient(line.port())) {
+      GrpcClient.OpenCall unread = slow.open(Method.RANGE).send(range);
+      Await.until("the answer waits", () -> cluster.metric("n1", "flotilla_etcd_answer_bytes_in_flight") > LARGE_BYTES);
+
+      List<GrpcClient.OpenCall> read =
+          Stream.generate(() -> slow.open(Method.RANGE).send(range).readAhead()).limit(16).toList();
+
+      assertThat(read.stream().map(call -> call.next().path("kvs").size())).containsOnly(1);
+      assertThat(unread.next().path("code").asInt()).isEqualTo(Code.INTERNAL.number());
+    }
+  }
+
+  @Test
+  void requestsThatShareASlowConnectionAllArrive() throws IOException {
+    byte[] put = Messages.encode(Method.PUT, putOf("slow", 100_000));
+    try (SlowLine line = new SlowLine(cluster.port("n1"), 700_000); GrpcClient slow = new GrpcClient(line.port())) {
+      List<GrpcClient.OpenCall> calls = Stream.generate(() -> slow.open(Method.PUT).send(put).readAhead()).limit(45).toList();
+
+      assertThat(calls.stream().map(GrpcClient.OpenCall::next)).allMatch(response -> response.has("header"));
+    }
+  }
+
   @Test
   void stoppedWatchersShareAnEventAndGetItWhenTheyContinue() throws IOException {
     grpc.call(Method.PUT, putOf("other", 5_000));

@@ -82,10 +82,17 @@ final class GrpcClient implements AutoCloseable {
       return next(Await.LIMIT).orElseThrow(() -> new AssertionError("no response of " + method));
     }
 
-    Optional<JsonNode> next(Duration limit) {
+    /** Reads the next response in the background. */
+    OpenCall readAhead() {
       if (!isRequested) {
         call.request(1);
+        isRequested = true;
       }
+      return this;
+    }
+
+    Optional<JsonNode> next(Duration limit) {
+      readAhead();
       try {
         Optional<JsonNode> response = Optional.ofNullable(responses.poll(limit.toNanos(), TimeUnit.NANOSECONDS));
         isRequested = response.isEmpty();

@@ -73,6 +73,7 @@ final class AnswerShare {
     }
   }
 
+  /** May be called on any thread. */
   void onSent(long bytes) {
     share.onMoved(bytes);
   }

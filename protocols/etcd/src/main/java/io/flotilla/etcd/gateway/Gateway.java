@@ -41,6 +41,11 @@ public final class Gateway {
       return handled;
     }
 
+    /** Counts bytes of the call's connection as the call's progress, so that it does not count as stalled. */
+    public void onConnectionSent(long bytes) {
+      call.memory.onSent(bytes);
+    }
+
     /** The client of a stream sends no more requests. */
     public void endRequests() {
       self.tell(new RequestsEnded(call));

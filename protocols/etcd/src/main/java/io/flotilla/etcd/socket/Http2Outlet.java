@@ -28,6 +28,7 @@ final class Http2Outlet implements Outlet {
   private boolean isReading = true;
   /** Received while the stream was not reading. The client's window stays smaller by these. */
   private int withheldBytes;
+  private boolean hasWindowGrown;
 
   Http2Outlet(Http2ConnectionHandler connection, ChannelHandlerContext context, Http2Stream stream, Head head) {
     this.connection = connection;
@@ -49,6 +50,18 @@ final class Http2Outlet implements Outlet {
   int consume(int sizeBytes) {
     withheldBytes += isReading ? 0 : sizeBytes;
     return isReading ? sizeBytes : 0;
+  }
+
+  void onWindowUpdate() {
+    hasWindowGrown = true;
+  }
+
+  /** The connection's progress counts for this stream, unless the client has kept the stream's own window shut. */
+  void onConnectionSent(long bytes) {
+    if (hasWindowGrown || connection.encoder().flowController().windowSize(stream) > 0) {
+      incoming.onConnectionSent(bytes);
+    }
+    hasWindowGrown = false;
   }
 
   @Override

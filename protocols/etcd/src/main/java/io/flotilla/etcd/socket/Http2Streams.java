@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
@@ -38,6 +39,13 @@ final class Http2Streams extends Http2ConnectionHandler {
   private final Peer peer;
   private final Requests requests;
   private final Map<Integer, Http2Outlet> streams = new HashMap<>();
+  private final ConnectionProgress sent =
+      new ConnectionProgress(bytes -> streams.values().forEach(stream -> stream.onConnectionSent(bytes)));
+  private final ConnectionProgress received =
+      new ConnectionProgress(bytes -> streams.values().forEach(stream -> stream.incoming().onConnectionReceived(bytes)));
+  /** All data that the client has ever allowed on this connection. What is no longer in the window has been sent. */
+  private long allowedBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+  private long receivedBytes;
 
   private Http2Streams(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
       Peer peer, Requests requests) {
@@ -96,6 +104,13 @@ final class Http2Streams extends Http2ConnectionHandler {
     });
   }
 
+  /** Netty sends the streams' data here, as far as the windows and the socket take it. */
+  @Override
+  public void flush(ChannelHandlerContext context) {
+    super.flush(context);
+    sent.advanceTo(allowedBytes - encoder().flowController().windowSize(connection().connectionStream()));
+  }
+
   /** Netty's close tells the client to open no more streams, and waits for those that are open. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
@@ -135,11 +150,22 @@ final class Http2Streams extends Http2ConnectionHandler {
       if (outlet == null) {
         return sizeBytes;
       }
+      receivedBytes += data.readableBytes();
+      received.advanceTo(receivedBytes);
       outlet.incoming().onBytes(data);
       if (endsStream) {
         outlet.incoming().onEnd();
       }
       return outlet.consume(sizeBytes);
+    }
+
+    @Override
+    public void onWindowUpdateRead(ChannelHandlerContext context, int id, int moreBytes) {
+      if (id == Http2CodecUtil.CONNECTION_STREAM_ID) {
+        allowedBytes += moreBytes;
+      } else if (streams.containsKey(id)) {
+        streams.get(id).onWindowUpdate();
+      }
     }
 
     @Override

@@ -15,6 +15,12 @@ interface Incoming {
   /** Called now and then. Ends a call whose request takes too long to arrive. */
   default void checkArrival() {}
 
+  /** The connection has received so many bytes, for any of its streams. */
+  default void onConnectionReceived(long bytes) {}
+
+  /** The connection has sent so many bytes, and this response has only had to share it with others. */
+  default void onConnectionSent(long bytes) {}
+
   /** The last call: the response has been sent, or the client has gone. */
   default void onClosed() {}
 }

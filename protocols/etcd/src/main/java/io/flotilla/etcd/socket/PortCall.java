@@ -136,6 +136,12 @@ abstract class PortCall implements Incoming, Sink {
     arriving.ifPresent(share -> share.onMoved(bytes));
   }
 
+  /** The client chooses the order of its streams. Only {@link #checkArrival} ends a request that never gets its turn. */
+  @Override
+  public final void onConnectionReceived(long bytes) {
+    arriving.ifPresent(share -> share.onMoved(bytes));
+  }
+
   /** Reads no more requests until the client has taken earlier responses. */
   final void awaitReader() {
     pause(WINDOW_BYTES).setAwaitsClient(true);
@@ -261,6 +267,16 @@ abstract class PortCall implements Incoming, Sink {
       if (bytes < 0) {
         share.onMoved(-bytes);
       }
+    }
+  }
+
+  /** A call with nothing to send gains no time. It may hold memory while it waits for more, and only a stall ends that. */
+  @Override
+  public final void onConnectionSent(long bytes) {
+    if (unsentBytes > 0) {
+      exchange.onConnectionSent(bytes);
+      passed.forEach(share -> share.onMoved(bytes));
+      paused.ifPresent(share -> share.onMoved(bytes));
     }
   }
 
