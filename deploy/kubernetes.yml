@@ -101,6 +101,8 @@ spec:
             - { name: FLOTILLA_REMOTING_TLS_CERTIFICATE, value: /etc/flotilla/tls.crt }
             - { name: FLOTILLA_REMOTING_TLS_KEY, value: /etc/flotilla/tls.key }
             - { name: FLOTILLA_REMOTING_TLS_CA, value: /etc/flotilla/ca.crt }
+            # Only a certificate with exactly this DNS name is a node's. So other namespaces can use the same CA.
+            - { name: FLOTILLA_REMOTING_TLS_PEER_NAME, value: "*.$(DOMAIN)" }
             - { name: FLOTILLA_LOG_FORMAT, value: json }
             # The memory limit leaves room for one job JVM.
             - { name: FLOTILLA_MAPREDUCE_SLOTS, value: "1" }

@@ -30,6 +30,14 @@ public final class ConnectionLimit {
       this.close = close;
     }
 
+    String host() {
+      return peer.getAddress().getHostAddress();
+    }
+
+    boolean isInUse() {
+      return isInUse;
+    }
+
     /** The connection has received bytes, so it is in use. */
     public void onHeard() {
       heardNanos = nanos.getAsLong();

@@ -3,9 +3,9 @@ package io.flotilla.net;
 import com.typesafe.config.Config;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
-import io.flotilla.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Makes the connections of all ports fit into a node's heap and direct memory together. Each port allows some connections for each MiB of
@@ -59,7 +59,7 @@ public final class ConnectionMemory {
   private static List<Part> partsOf(Config root) {
     SettingsReader reader = SettingsReader.of(root);
     List<Part> parts = new ArrayList<>(List.of(CORE, HTTP));
-    if (TlsSettings.ofRemoting(root).isPresent()) {
+    if (Stream.of("certificate", "key-store").anyMatch(key -> !reader.anyText("flotilla.remoting.tls." + key).isEmpty())) {
       parts.add(REMOTING_TLS);
     }
     if (root.hasPath("flotilla.files.enabled") && reader.isOn("flotilla.files.enabled")) {

@@ -72,6 +72,11 @@ final class Sockets implements Extension {
     }
   }
 
+  List<String> unheardHosts() {
+    return incoming.values().stream().filter(place -> !place.isInUse()).map(ConnectionLimit.Place::host)
+        .distinct().sorted().toList();
+  }
+
   /** Adds an option that records the socket once it is connected. */
   Tcp.Connect recorded(Tcp.Connect connect) {
     List<Inet.SocketOption> options = new ArrayList<>(CollectionConverters.asJavaCollection(connect.options()));

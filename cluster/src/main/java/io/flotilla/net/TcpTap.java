@@ -32,6 +32,14 @@ public final class TcpTap implements MailboxType, ProducesMessageQueue<TcpTap.Qu
   /** Called by Pekko. */
   public TcpTap(ActorSystem.Settings settings, Config config) {}
 
+  /**
+   * The addresses of the incoming connections from which nothing has been read yet, joined by "or". Pekko does not say
+   * for which connection it creates a TLS engine, but it is one of these, and usually there is only one.
+   */
+  public static String newPeersOf(ActorSystem system) {
+    return String.join(" or ", Sockets.of(system).unheardHosts());
+  }
+
   @Override
   public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
     return new Queue(Sockets.of(system.get()));

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -84,9 +85,10 @@ public record KeyStores(Optional<Store> own, Optional<Store> trusted) {
   }
 
   /** Throws an {@link IllegalArgumentException} that names the file if one cannot be used. */
-  SSLContext context() throws GeneralSecurityException {
+  SSLContext context(Refusals refusals) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(own.map(KeyStores::keys).orElse(null), trusted.map(KeyStores::trust).orElse(null), null);
+    context.init(own.map(KeyStores::keys).orElse(null),
+        trusted.map(file -> PeerTrust.around(trust(file), Set.of(), refusals)).orElse(null), null);
     return context;
   }
 

@@ -12,14 +12,17 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Provides the TLS context for new connections, and reads PEM files again when they change. Thread-safe. */
 public final class TlsFiles {
+  /** An engine without a port keeps the host only as a label. */
+  static final int NO_PORT = -1;
+
   private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
   /** New connections look at the files at most this often. */
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
@@ -28,6 +31,7 @@ public final class TlsFiles {
   private record Contents(Pem certificate, Pem key, Pem authorities) {}
 
   private final TlsSettings settings;
+  private final Refusals refusals;
   private Contents contents;
   private SSLContext context;
   private List<X509Certificate> chain;
@@ -36,6 +40,7 @@ public final class TlsFiles {
   /** Throws an {@link IllegalArgumentException} that names the file if one cannot be used. */
   public TlsFiles(TlsSettings settings) {
     this.settings = settings;
+    refusals = new Refusals(settings.block());
     contents = read();
     use();
   }
@@ -80,6 +85,13 @@ public final class TlsFiles {
     return context;
   }
 
+  /** The engine for a connection that this host has opened. The log names the host if its certificate is refused. */
+  public SSLEngine serverEngineFor(String peerHost) {
+    SSLEngine engine = context().createSSLEngine(peerHost, NO_PORT);
+    engine.setUseClientMode(false);
+    return engine;
+  }
+
   private Contents read() {
     return new Contents(Pem.read(settings.certificate()), Pem.read(settings.key()), Pem.read(settings.authorities()));
   }
@@ -87,10 +99,10 @@ public final class TlsFiles {
   private SSLContext build() {
     try {
       if (settings.keyStores().isPresent()) {
-        return settings.keyStores().get().context();
+        return settings.keyStores().get().context(refusals);
       }
       SSLContext built = SSLContext.getInstance("TLS");
-      built.init(settings.key().isEmpty() ? null : keys(), settings.authorities().isEmpty() ? null : new TrustManager[] {trust()}, null);
+      built.init(settings.key().isEmpty() ? null : keys(), settings.authorities().isEmpty() ? null : trust(), null);
       return built;
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalArgumentException("%s cannot be used: %s".formatted(settings.certificate(), e.getMessage()), e);
@@ -106,22 +118,32 @@ public final class TlsFiles {
     return factory.getKeyManagers();
   }
 
-  private TrustManager trust() throws GeneralSecurityException, IOException {
+  private TrustManager[] trust() throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
     for (X509Certificate authority : contents.authorities.certificates()) {
       store.setCertificateEntry(Integer.toString(store.size()), authority);
     }
     TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(store);
-    X509TrustManager authorities = (X509TrustManager) factory.getTrustManagers()[0];
-    if (!settings.trustsOnlyNodes()) {
-      return authorities;
+    if (settings.block().isEmpty()) { // A command reports the failure of its own connection.
+      return factory.getTrustManagers();
     }
-    Set<String> names = NodeTrust.namesOf(contents.certificate.certificates().getFirst());
+    return PeerTrust.around(factory.getTrustManagers(), settings.trustsOnlyNodes() ? nodeNames() : Set.of(), refusals);
+  }
+
+  private Set<String> nodeNames() throws GeneralSecurityException {
+    Set<String> names = PeerTrust.namesOf(contents.certificate.certificates().getFirst());
     if (names.isEmpty()) {
       throw new GeneralSecurityException("it must have a DNS name that all nodes share, such as flotilla-node");
     }
-    return new NodeTrust(authorities, names);
+    if (settings.peerName().isEmpty()) {
+      return names;
+    }
+    if (!names.contains(settings.peerName())) {
+      throw new GeneralSecurityException("%s.peer-name = %s: must be one of its DNS names %s"
+          .formatted(settings.block(), settings.peerName(), names));
+    }
+    return Set.of(settings.peerName());
   }
 
   /** It stays in memory. The default type would spend time on encrypting the key. */

@@ -14,17 +14,21 @@ import java.util.stream.Stream;
  * @param authorities the trusted certificates; empty: those that the JDK trusts
  * @param trustsOnlyNodes whether the other side's certificate must have a DNS name in common with the own one. Otherwise any client certificate of
  *     the same authority could pose as a node
+ * @param peerName the only DNS name that counts for that; empty: each name of the own certificate
+ * @param block the path of these settings, for the log and the metrics; empty: they are the options of a command
  */
 public record TlsSettings(String certificate, String key, String authorities, boolean trustsOnlyNodes,
-    Optional<KeyStores> keyStores) {
+    Optional<KeyStores> keyStores, String peerName, String block) {
+  static final String REMOTING = "flotilla.remoting.tls";
+
   private static final String CLIENT_CA = "flotilla.http.tls.client-ca";
 
   public TlsSettings(String certificate, String key, String authorities, boolean trustsOnlyNodes) {
-    this(certificate, key, authorities, trustsOnlyNodes, Optional.empty());
+    this(certificate, key, authorities, trustsOnlyNodes, Optional.empty(), "", trustsOnlyNodes ? REMOTING : "");
   }
 
   public static Optional<TlsSettings> ofRemoting(Config root) {
-    Optional<TlsSettings> settings = read(root, "flotilla.remoting.tls", "ca", true);
+    Optional<TlsSettings> settings = read(root, REMOTING, "ca", true);
     boolean acceptsClientCertificates = root.hasPath(CLIENT_CA) && !SettingsReader.of(root).anyText(CLIENT_CA).isEmpty();
     if (acceptsClientCertificates && settings.flatMap(TlsSettings::keyStores).isPresent()) {
       throw new IllegalArgumentException(CLIENT_CA + " needs PEM files in flotilla.remoting.tls. With a trust-store, "
@@ -45,15 +49,20 @@ public record TlsSettings(String certificate, String key, String authorities, bo
   private static Optional<TlsSettings> read(Config root, String path, String authorities, boolean betweenNodes) {
     SettingsReader block = SettingsReader.ofBlock(root, path);
     Optional<KeyStores> keyStores = KeyStores.read(block, betweenNodes);
+    String peerName = betweenNodes ? block.anyText("peer-name") : "";
     if (Stream.of("certificate", "key", authorities).allMatch(key -> block.anyText(key).isEmpty())) {
-      return keyStores.map(_ -> new TlsSettings("", "", "", false, keyStores));
+      if (!peerName.isEmpty()) {
+        throw new IllegalArgumentException("%s.peer-name = %s: needs PEM files (certificate, key, ca)".formatted(path, peerName));
+      }
+      return keyStores.map(_ -> new TlsSettings("", "", "", false, keyStores, "", path));
     }
     if (keyStores.isPresent()) {
       throw new IllegalArgumentException(
           "%s: must have either a key-store or PEM files (certificate, key, %s), but not both".formatted(path, authorities));
     }
     return Optional.of(new TlsSettings(absolute(block.text("certificate")), absolute(block.text("key")),
-        absolute(betweenNodes ? block.text(authorities) : block.anyText(authorities)), betweenNodes));
+        absolute(betweenNodes ? block.text(authorities) : block.anyText(authorities)), betweenNodes,
+        Optional.empty(), peerName, path));
   }
 
   /** The JVMs of jobs run in other folders. */
@@ -62,6 +71,6 @@ public record TlsSettings(String certificate, String key, String authorities, bo
   }
 
   public TlsSettings withoutKey() {
-    return new TlsSettings(certificate, "", authorities, trustsOnlyNodes, keyStores.map(KeyStores::withoutKey));
+    return new TlsSettings(certificate, "", authorities, trustsOnlyNodes, keyStores.map(KeyStores::withoutKey), peerName, block);
   }
 }

@@ -2,8 +2,10 @@ package io.flotilla.node;
 
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.tls.CertificateExpiry;
+import io.flotilla.tls.Refusals;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import java.time.Instant;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/** Shows in the log and the metrics when the certificates of a node's ports expire. */
+/** Shows in the log and the metrics when the certificates of a node's ports expire, and how many others they refuse. */
 final class Certificates {
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
 
@@ -29,9 +31,11 @@ final class Certificates {
   }
 
   private static void watch(ActorSystem<?> system, String port, TlsSettings tls, MeterRegistry metrics) {
-    CertificateExpiry expiry = new CertificateExpiry("flotilla.%s.tls".formatted(port), tls);
+    CertificateExpiry expiry = new CertificateExpiry(tls.block(), tls);
     Gauge.builder("flotilla.tls.certificate.expiry", () -> expiry.expiry().getEpochSecond()).baseUnit("seconds").tag("port", port)
         .description("when the port's certificate or one of its CAs expires, as Unix time in seconds").register(metrics);
+    FunctionCounter.builder("flotilla.tls.certificates.refused", Refusals.countOf(tls.block()), Number::doubleValue)
+        .tag("port", port).description("handshakes in which the other side's certificate was refused").register(metrics);
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> expiry.look(Instant.now()),
         system.dispatchers().lookup(DispatcherSelector.blocking()));
   }

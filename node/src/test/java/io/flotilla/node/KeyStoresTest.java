@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
 import io.flotilla.mapreduce.shuffle.Shuffle;
+import io.flotilla.tls.Refusals;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.DataInputStream;
@@ -37,25 +38,31 @@ class KeyStoresTest {
 
   @BeforeAll
   static void createKeyStores() throws IOException, InterruptedException {
-    for (String name : List.of("node", "stranger")) {
+    for (String name : List.of("node", "stranger", "forged")) {
       Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-          "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + name, "-keystore", name + ".p12", "-storepass", "own-secret")
+          "-genkeypair", "-keyalg", "EC", "-dname", "CN=" + name.replace("forged", "node"),
+          "-keystore", name + ".p12", "-storepass", "own-secret")
           .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
       assertThat(keytool.waitFor()).isZero();
     }
   }
 
-  @Test
-  void remotingRefusesACertificateThatIsNotInTheTrustStore() throws IOException {
+  /** The JDK's client presents only the forged certificate, because that has the trusted one's subject. */
+  @ParameterizedTest
+  @CsvSource({"stranger, 0", "forged, 1"})
+  void remotingRefusesACertificateThatIsNotInTheTrustStore(String name, int presented) throws IOException {
+    Number refusals = Refusals.countOf("flotilla.remoting.tls");
+    long before = refusals.longValue();
     ActorTestKit node = ActorTestKit.create(NodeSettings.SYSTEM, ConfigFactory.parseString("""
         pekko { loglevel = OFF, actor.provider = remote, remote.artery.canonical.port = 0 }""")
         .withFallback(remoting("node", "node").config()));
-    TlsFiles stranger = new TlsFiles(jobsOf(remoting("stranger", "node")).tls().orElseThrow());
+    TlsFiles stranger = new TlsFiles(jobsOf(remoting(name, "node")).tls().orElseThrow());
     try (Socket socket = stranger.context().getSocketFactory()
         .createSocket("127.0.0.1", node.system().address().getPort().orElseThrow())) {
       socket.setSoTimeout(60_000);
       assertThatThrownBy(() -> new DataInputStream(socket.getInputStream()).readByte())
           .isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+      assertThat(refusals.longValue()).isGreaterThanOrEqualTo(before + presented);
     } finally {
       node.shutdownTestKit();
     }
@@ -95,6 +102,7 @@ class KeyStoresTest {
       remoting.tls.trust-store = ""                    | flotilla.remoting.tls.trust-store = : must be
       remoting.tls.key-store = ""                      | flotilla.remoting.tls.key-store = : must be
       http.tls.password = own-secret                   | flotilla.http.tls.key-store = : must be
+      remoting.tls.peer-name = node                    | flotilla.remoting.tls.peer-name = node: needs PEM files
       remoting.tls.ca = ca.pem                         | flotilla.remoting.tls: must have either a key-store or PEM files
       http.tls { certificate = a, key = b, client-ca = c } | client-ca needs PEM files in flotilla.remoting.tls""")
   void noSettingIsIgnored(String setting, String message) {

@@ -81,16 +81,51 @@ class RemotingTlsTest {
     }
   }
 
+  @Test
+  void withAPeerNameAnotherSharedNameDoesNotCount() throws IOException, InterruptedException {
+    Authority authority = Authority.create(folder);
+    TlsSettings ofShop = authority.issue("shop", "flotilla-api,DNS:*.shop.svc");
+    ActorTestKit n1 = node(ofShop, authority, "*.shop.svc");
+    ActorTestKit n2 = node(ofShop, authority);
+    ActorTestKit ofBank = node(authority.issue("bank", "flotilla-api,DNS:*.bank.svc"), authority);
+    try {
+      TestProbe<String> ear = n1.createTestProbe(String.class);
+      String address = ActorRefResolver.get(n1.system()).toSerializationFormat(ear.getRef());
+      from(ofBank, address).tell("from another cluster");
+      from(n2, address).tell("from n2");
+
+      assertThat(ear.receiveMessage()).isEqualTo("from n2");
+      ear.expectNoMessage(A_WHILE);
+    } finally {
+      List.of(ofBank, n2, n1).forEach(ActorTestKit::shutdownTestKit);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"other", "localhost", "n1.shop.svc"})
+  void thePeerNameMustBeInTheOwnCertificate(String name) throws IOException, InterruptedException {
+    Authority authority = Authority.create(folder);
+    TlsSettings files = authority.issue("n1", "*.shop.svc");
+
+    assertThatThrownBy(() -> node(files, authority, name))
+        .hasMessageContaining("flotilla.remoting.tls.peer-name = %s: must be one of its DNS names [*.shop.svc]", name);
+  }
+
   private static ActorRef<String> from(ActorTestKit node, String address) {
     return ActorRefResolver.get(node.system()).resolveActorRef(address);
   }
 
   private static ActorTestKit node(TlsSettings files, Authority trusted) {
+    return node(files, trusted, "");
+  }
+
+  private static ActorTestKit node(TlsSettings files, Authority trusted, String peerName) {
     Config base = ConfigFactory.parseString("""
         flotilla.remoting { host = "127.0.0.1", port = 0
-          tls { certificate = "%s", key = "%s", ca = "%s" } }
+          tls { certificate = "%s", key = "%s", ca = "%s", peer-name = "%s" } }
         pekko.loglevel = OFF
-        """.formatted(files.certificate(), files.key(), trusted.certificate())).withFallback(ConfigFactory.parseResources("flotilla-node.conf"))
+        """.formatted(files.certificate(), files.key(), trusted.certificate(), peerName))
+        .withFallback(ConfigFactory.parseResources("flotilla-node.conf"))
         .withFallback(ConfigFactory.load());
     return ActorTestKit.create(NodeSettings.SYSTEM, RemotingConfig.of(base).withFallback(base));
   }

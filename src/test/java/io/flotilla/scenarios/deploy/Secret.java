@@ -16,7 +16,7 @@ record Secret(Path folder) {
         mkdir -m 755 secret && cd secret
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve -nodes -days 365 \
           -subj /CN=node -keyout tls.key -out tls.crt \
-          -addext subjectAltName=DNS:flotilla-node,IP:127.0.0.11,IP:127.0.0.12,IP:127.0.0.13,IP:127.0.0.14
+          -addext subjectAltName='DNS:*.flotilla.shop.svc',IP:127.0.0.11,IP:127.0.0.12,IP:127.0.0.13,IP:127.0.0.14
         cp tls.crt ca.crt && cp tls.crt ca.pem && cp tls.crt node.pem && cp tls.key node.key && chmod 644 ./*
         """).directory(folder.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

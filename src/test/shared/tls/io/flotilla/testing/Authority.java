@@ -10,16 +10,25 @@ import java.nio.file.Path;
 
 /** A certificate authority for tests. It runs {@code openssl}, so its files are like those of users. */
 public record Authority(Path folder) {
+  private static final String SIGNED = "-CA ca.pem -CAkey ca.key -CAcreateserial";
+
   public static Authority create(Path folder) throws IOException, InterruptedException {
     Authority authority = new Authority(Files.createDirectories(folder));
-    authority.create("ca", "basicConstraints=CA:TRUE", "-signkey ca.key");
+    authority.create("ca", "basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign", "-signkey ca.key");
     return authority;
   }
 
   /** Writes {@code name.pem} and {@code name.key}. The certificate is also valid for localhost. */
   public TlsSettings issue(String name, String dnsName) throws IOException, InterruptedException {
-    create(name, "subjectAltName=DNS:localhost,DNS:" + dnsName, "-CA ca.pem -CAkey ca.key -CAcreateserial");
+    create(name, "subjectAltName=DNS:localhost,DNS:" + dnsName, SIGNED);
     return new TlsSettings(folder.resolve(name + ".pem").toString(), folder.resolve(name + ".key").toString(), certificate(), false);
+  }
+
+  /** The same for a certificate that expires at once. */
+  public TlsSettings issueExpired(String name, String dnsName) throws IOException, InterruptedException {
+    TlsSettings files = issue(name, dnsName);
+    run("openssl x509 -req -sha256 -in request -extfile extension -out %s.pem -days 0 %s".formatted(name, SIGNED));
+    return files;
   }
 
   public String certificate() {

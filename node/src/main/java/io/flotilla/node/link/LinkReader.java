@@ -2,6 +2,7 @@ package io.flotilla.node.link;
 
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.text.Printable;
+import io.flotilla.tls.RefusedCertificateException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -148,8 +149,9 @@ final class LinkReader extends ByteToMessageDecoder {
   /** A reset is not logged, because it only means that the other node has stopped. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    if (!hasFailed && !(failure instanceof IOException)) {
-      Throwable reason = failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+    Throwable reason = failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+    boolean isReported = hasFailed || reason.getCause() instanceof RefusedCertificateException;
+    if (!isReported && !(failure instanceof IOException)) {
       LOG.warn("Closed the link with {}: {}", context.channel().remoteAddress(), Printable.line(firstLineOf(reason)));
     }
     close(context);

@@ -2,7 +2,8 @@ package io.flotilla.node.link;
 
 import com.typesafe.config.Config;
 import io.flotilla.port.TlsLayer;
-import io.netty.channel.Channel;
+import io.flotilla.tls.NodeEngines;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -42,17 +43,23 @@ final class LinkTls {
    * @param server the listening side of the connection
    * @return must be called after the handshake, and throws if the provider refuses the other side
    */
-  Runnable addTo(Channel channel, InetSocketAddress server, boolean isClient) {
+  Runnable addTo(SocketChannel channel, InetSocketAddress server, boolean isClient) {
     if (provider.isEmpty()) {
       return () -> {};
     }
     SSLEngineProvider engines = provider.get();
     String host = server.getHostString();
     SSLEngine engine = isClient ? engines.createClientSSLEngine(host, server.getPort())
-        : engines.createServerSSLEngine(host, server.getPort());
+        : serverEngine(engines, server, channel.remoteAddress());
     TlsLayer.addTo(channel, engine, handshakes);
     return () -> throwIfRefused(isClient ? engines.verifyClientSession(host, engine.getSession())
         : engines.verifyServerSession(host, engine.getSession()));
+  }
+
+  private static SSLEngine serverEngine(SSLEngineProvider engines, InetSocketAddress server, InetSocketAddress peer) {
+    return engines instanceof NodeEngines own
+        ? own.serverEngineFor(peer.getHostString())
+        : engines.createServerSSLEngine(server.getHostString(), server.getPort());
   }
 
   private static void throwIfRefused(Option<Throwable> refusal) {

@@ -15,6 +15,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.testing.Authority;
+import io.flotilla.tls.Refusals;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import io.netty.buffer.ByteBuf;
@@ -189,10 +190,16 @@ class NodeLinksTest {
 
     Frame hello = new Frame.Hello(CLUSTER, PLAYED, b.address);
     assertRefused(connect(b, hello), "does not use TLS");
-    try (Socket client = new TlsFiles(authority.issue("alice", "client")).context().getSocketFactory()
+    Logger refusals = (Logger) LoggerFactory.getLogger(Refusals.class); // Other tests use it at the same time.
+    refusals.setLevel(Level.WARN);
+    refusals.addAppender(log);
+    open.add(() -> refusals.detachAppender(log));
+    try (Socket client = new TlsFiles(authority.issue("carol", "client")).context().getSocketFactory()
         .createSocket("localhost", b.linkPort())) {
       boolean _ = write(client, hello);
-      assertRefused(client, "is not a node");
+      awaitEnd(client);
+      assertThat(lines()).filteredOn(line -> line.contains("CN=carol")).singleElement().asString()
+          .contains("at 127.0.0.1", "is not a node");
     }
     assertThat(b.links.maybeSend(PLAYED, EAR, replies(1, 0))).isFalse();
   }
@@ -202,12 +209,16 @@ class NodeLinksTest {
         .formatted(files.certificate(), files.key(), files.authorities());
   }
 
-  private void assertRefused(Socket socket, String reason) {
+  private static void awaitEnd(Socket socket) {
     try {
       socket.getInputStream().readAllBytes();
     } catch (IOException _) {
       // A reset or an alert of TLS ends it too.
     }
+  }
+
+  private void assertRefused(Socket socket, String reason) {
+    awaitEnd(socket);
     await(() -> !lines().isEmpty());
     assertThat(lines()).singleElement().asString().contains("Closed the link", reason);
     log.list.clear();

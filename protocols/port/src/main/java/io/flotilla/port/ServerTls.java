@@ -1,6 +1,7 @@
 package io.flotilla.port;
 
 import io.flotilla.tls.TlsFiles;
+import java.net.InetSocketAddress;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -16,9 +17,8 @@ public record ServerTls(TlsFiles files, boolean asksForCertificate, List<String>
     this(files, asksForCertificate, List.of());
   }
 
-  SSLEngine newEngine() {
-    SSLEngine engine = files.context().createSSLEngine();
-    engine.setUseClientMode(false);
+  SSLEngine newEngine(InetSocketAddress peer) {
+    SSLEngine engine = files.serverEngineFor(peer.getHostString());
     engine.setWantClientAuth(asksForCertificate);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(protocols.toArray(String[]::new));

@@ -104,7 +104,8 @@ public final class TcpServer {
       var _ = channel.close();
       return;
     }
-    Optional<SslHandler> tls = setup.tls().map(on -> TlsLayer.addTo(channel, on.newEngine(), setup.threads().handshakes()));
+    Optional<SslHandler> tls = setup.tls()
+        .map(on -> TlsLayer.addTo(channel, on.newEngine(channel.remoteAddress()), setup.threads().handshakes()));
     Link link = new Link(channel, tls, setup.limit());
     open.add(link);
     var _ = link.closed().thenRun(() -> open.remove(link));

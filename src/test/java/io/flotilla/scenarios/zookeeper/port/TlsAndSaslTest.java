@@ -55,7 +55,7 @@ class TlsAndSaslTest {
   static void start() throws IOException, InterruptedException {
     Cli.Result made = Cli.run(new ProcessBuilder("sh", "-ec", """
         new="openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve -nodes -days 365"
-        for ca in ca other-ca; do $new -subj /CN=ca -keyout $ca.key -out $ca.pem; done
+        for ca in ca other-ca; do $new -subj /CN=ca -keyout $ca.key -out $ca.pem -addext keyUsage=critical,keyCertSign; done
         $new -subj /CN=node -keyout node.key -out node.pem -CA ca.pem -CAkey ca.key -addext subjectAltName=IP:127.0.0.1,DNS:localhost
         $new -subj /O=Shop/CN=bob -keyout bob.key -out bob.pem -CA ca.pem -CAkey ca.key
         $new -subj /O=Shop/CN=bob -keyout forged.key -out forged.pem -CA other-ca.pem -CAkey other-ca.key

@@ -23,7 +23,7 @@ public record Certificates(Path folder) {
     Certificates created = new Certificates(Files.createDirectory(folder));
     List<Object> signed = List.of("-CA", created.authority(), "-CAkey", folder.resolve("ca.key"), "-addext", "basicConstraints=CA:FALSE");
     String names = addresses.stream().collect(Collectors.joining(",IP:", "subjectAltName=DNS:flotilla-node,IP:", ""));
-    created.issue("ca", faketime, List.of());
+    created.issue("ca", faketime, List.of(), "-addext", "keyUsage=critical,keyCertSign,cRLSign");
     created.issue("node", faketime, signed, "-addext", names);
     created.issue(CLIENT, faketime, signed);
     Files.writeString(created.clientWithKey(), Files.readString(created.clientKey()) + Files.readString(created.client()));
