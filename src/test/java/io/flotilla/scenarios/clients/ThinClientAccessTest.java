@@ -2,11 +2,13 @@ package io.flotilla.scenarios.clients;
 
 import static io.flotilla.scenarios.clients.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.client.Cache;
 import io.flotilla.client.Change;
 import io.flotilla.client.Entry;
 import io.flotilla.client.Flotilla;
+import io.flotilla.client.FlotillaBuilder;
 import io.flotilla.client.Followed;
 import io.flotilla.client.Lock;
 import io.flotilla.client.NotAppliedException.Reason;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +140,26 @@ class ThinClientAccessTest {
       assertRefused(Reason.UNAUTHORIZED, () -> cache.get("shop/c/key"));
       lock.lease().lost().toCompletableFuture().join();
       assertThat(lock.isHeld()).isFalse();
+    }
+  }
+
+  @Test
+  void whatIsOpenSurvivesTheRotationOfItsToken() {
+    String doomed = access("token", "shop");
+    AtomicReference<String> current = new AtomicReference<>(doomed);
+    FlotillaBuilder builder = Flotilla.at(url).trust(folder.resolve("node.pem")).tokenSupplier(current::get);
+    try (Flotilla store = Await.value("the node knows the token", () -> Optional.of(builder.connect()))) {
+      Followed copy = store.follow("shop/d/");
+      Lock first = store.lock("shop/d/lock", TTL);
+      CompletableFuture<Lock> second = store.async().lock("shop/d/lock", TTL);
+      current.set(token);
+      access("revoke", doomed.split("_", -1)[1]);
+      Await.until("the node refuses the old token", () -> catchThrowable(() -> connect(doomed).close()) != null);
+
+      store.put("shop/d/key", "1");
+      Await.until("the copy has the key", () -> copy.get("shop/d/key").isPresent());
+      first.close();
+      assertThat(second.join().isHeld()).isTrue();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.flotilla.client;
 
 import io.flotilla.client.NotAppliedException.Reason;
+import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletionStage;
  * lost, it reads the keys again, and shows the old copy in the meantime. Thread-safe.
  */
 public final class Followed implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.flotilla.client");
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   /** The result of one scan, with the events since then. */
@@ -119,6 +121,8 @@ public final class Followed implements AutoCloseable {
       if (Failures.isPassing(failure) || Failures.is(failure, Reason.HISTORY_LOST)) {
         transport.tasks().after(RETRY_PAUSE.toNanos(), () -> reloadIfFails(load()));
       } else if (!transport.isClosed()) { // The client's close ends this too, without a failure.
+        LOG.log(System.Logger.Level.WARNING,
+            Text.printable("The copy of the prefix '" + prefix + "' no longer changes: " + failure.getMessage()));
         ended.completeExceptionally(failure);
       }
     });

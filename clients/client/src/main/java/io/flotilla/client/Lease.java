@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * lease never becomes valid again. Thread-safe.
  */
 public final class Lease implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.flotilla.client");
   /** The leader's clock may run faster than the holder's. */
   private static final int TRUSTED_PERCENT = 99;
   /** A revocation waits this long for the callbacks of {@link #lost}, so that they can stop the work before the locks pass on. */
@@ -42,6 +43,7 @@ public final class Lease implements AutoCloseable {
   private final Set<LockRequest> requests = ConcurrentHashMap.newKeySet();
   private long validUntilNanos;
   private boolean isLost;
+  private boolean hasGivenUp;
   private Tasks.Timer renewal = Tasks.Timer.NONE;
   private Tasks.Timer expiry = Tasks.Timer.NONE;
 
@@ -131,6 +133,7 @@ public final class Lease implements AutoCloseable {
     Release release = new Release(transport, request.expecting(404), () -> isFirst && mayBeInStore());
     if (isFirst) {
       Futures.continueWith(release.ended(), revoked, revoked::complete);
+      Futures.whenEnded(release.ended(), (ignored, failure) -> onRevocationEnded(failure));
     }
     Duration patience = lost.isDone() ? Duration.ZERO : CALLBACK_LIMIT;
     giveUp();
@@ -188,7 +191,7 @@ public final class Lease implements AutoCloseable {
         return;
       }
     }
-    giveUp();
+    giveUpIfLate();
   }
 
   private void renew() {
@@ -201,7 +204,7 @@ public final class Lease implements AutoCloseable {
       } else if (Failures.isPassing(failure) && isValid()) {
         later(this::renew);
       } else {
-        giveUp();
+        lose(failure.getMessage());
       }
     });
   }
@@ -210,15 +213,32 @@ public final class Lease implements AutoCloseable {
     return Message.of(method, "/v1/leases").withSegment(id);
   }
 
-  private void giveUpIfLate() {
+  void giveUpIfLate() {
     if (!isValid()) {
-      giveUp();
+      lose("it could not be renewed in time");
     }
   }
 
-  /** Stops the renewals. The store then ends the lease, at the latest after its TTL. */
-  void giveUp() {
+  /** Gives the lease up although the program still needs it. Only the log has the reason, because {@link #lost} has none. */
+  void lose(String reason) {
+    if (giveUp() && !transport.isClosed()) {
+      LOG.log(System.Logger.Level.WARNING, Text.printable("The lease " + id + " is lost: " + reason));
+    }
+  }
+
+  private void onRevocationEnded(Throwable failure) {
+    if (failure != null && !Failures.is(failure, Reason.CLOSED)) {
+      LOG.log(System.Logger.Level.WARNING,
+          Text.printable("The lease " + id + " may keep its keys and locks until it expires: " + failure.getMessage()));
+    }
+  }
+
+  /** Stops the renewals. The store then ends the lease, at the latest after its TTL. Only the first call returns true. */
+  private boolean giveUp() {
+    boolean isFirst;
     synchronized (this) {
+      isFirst = !hasGivenUp;
+      hasGivenUp = true;
       isLost = true;
       renewal.cancel();
       expiry.cancel();
@@ -230,6 +250,7 @@ public final class Lease implements AutoCloseable {
         callbacksReturned.complete(null);
       });
     }
+    return isFirst;
   }
 
   /** Sends a request that is useless once the lease is lost. */

@@ -165,7 +165,7 @@ final class LockRequest {
     if (lease.isValid()) {
       turn.complete(Optional.of(new Lock(wish.name(), token, lease, this)));
     } else {
-      lease.giveUp();
+      lease.giveUpIfLate();
     }
   }
 
@@ -187,7 +187,7 @@ final class LockRequest {
       onRefused();
     }
     if (Failures.is(failure, Reason.LEASE_LOST) || transport.isClosed()) {
-      lease.giveUp();
+      lease.lose(failure.getMessage());
     } else if (isQueued && Failures.isPassing(failure)) {
       lease.later(() -> join(true));
     } else {
@@ -262,7 +262,7 @@ final class LockRequest {
     if (failure == null) {
       transport.sessions().giveBack(stamp.next());
     } else {
-      lease.giveUp(); // Otherwise the lease would keep a lock that the program believes to be released.
+      lease.lose(failure.getMessage()); // Otherwise the lease would keep a lock that the program believes to be released.
     }
     if (failure == null || Failures.is(failure, Reason.LEASE_LOST)) {
       withdrawn.complete(null);

@@ -2,6 +2,7 @@ package io.flotilla.client;
 
 import static io.flotilla.client.FakeCluster.SHORT;
 import static io.flotilla.client.FakeCluster.assertNotApplied;
+import static io.flotilla.client.FakeCluster.await;
 import static io.flotilla.client.FakeCluster.failureOf;
 import static io.flotilla.client.FakeCluster.resultOf;
 import static io.flotilla.client.FakeNode.SUCCEEDS;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.flotilla.client.FakeCluster.Way;
 import io.flotilla.client.FakeNode.Received;
 import io.flotilla.client.NotAppliedException.Reason;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,6 +51,19 @@ class TokenSupplierTest {
 
     assertThat(resultOf(way.put(client(node, () -> "new\n"))).revision()).isEqualTo(7);
     assertThat(node.requests.stream().map(Received::stamp).distinct()).hasSize(1);
+  }
+
+  @Test
+  void theNewTokenGoesToTheNodeThatKnowsOfTheRotation() {
+    await("a call that stays with one node, which only a silence prevents", () -> {
+      FakeNode.Script script = FakeCluster.inTurn(refuses(401), SUCCEEDS);
+      List<FakeNode> nodes = List.of(cluster.node(script), cluster.node(script));
+      FlotillaBuilder builder = Flotilla.at(nodes.stream().map(FakeNode::url).toList());
+      try (Flotilla client = builder.tokenSupplier(() -> UUID.randomUUID().toString()).build()) {
+        client.put("k", "v");
+      }
+      return nodes.stream().anyMatch(node -> node.requests.isEmpty());
+    });
   }
 
   @Test

@@ -2,7 +2,10 @@ package io.flotilla.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.flotilla.client.Flotilla;
 import io.flotilla.junit.FlotillaTest;
@@ -98,11 +101,7 @@ class FlotillaLeaseTest {
     CompletableFuture<Optional<Throwable>> lost = new CompletableFuture<>();
     assertThat(Stream.of(lease.acquire(replaced::complete), lease.acquire(lost::complete), lease.acquire()))
         .allMatch(FlotillaLeaseTest::await);
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      URI held = URI.create(url + "/v1/leases/" + store.holders("pekko/lost").getFirst().leaseId());
-      HttpRequest revocation = HttpRequest.newBuilder(held).header("Authorization", "Bearer " + token).DELETE().build();
-      assertThat(http.send(revocation, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
-    }
+    send(200, "DELETE", "/v1/leases/" + store.holders("pekko/lost").getFirst().leaseId(), "");
     assertThat(lost.join()).containsInstanceOf(LeaseException.class);
     assertThat(lease.checkLease()).isFalse();
     assertThat(replaced).isNotDone();
@@ -161,6 +160,22 @@ class FlotillaLeaseTest {
     assertThat(await(lease.acquire())).isTrue();
   }
 
+  @Test
+  void theTokenFileIsReadAgainWhenItsTokenIsRevoked(@TempDir Path folder) throws Exception {
+    send(200, "PUT", "/v1/access/app", "{\"write\": [\"pekko/\"]}");
+    Config old = send(201, "POST", "/v1/access/app/tokens", "{}");
+    awaitValidity(old.getString("token"), true);
+    Path file = Files.writeString(folder.resolve("token"), old.getString("token"));
+    Lease lease = lease(start("token-file = " + quoted(file)), "rotated", "a");
+    assertThat(await(lease.acquire())).isTrue();
+
+    Files.writeString(file, send(201, "POST", "/v1/access/app/tokens", "{}").getString("token"));
+    send(200, "DELETE", "/v1/access/app/tokens/" + old.getString("id"), "");
+    awaitValidity(old.getString("token"), false);
+
+    assertThat(List.of(lease.release(), lease.acquire())).allMatch(FlotillaLeaseTest::await);
+  }
+
   @ParameterizedTest
   @CsvSource({"urls = [], must list the nodes", "urls = [a], must be like https://host:8080",
       "token = other, at most one of them", "heartbeat-timeout = 500ms, must be from 1 s to 1 day",
@@ -168,6 +183,23 @@ class FlotillaLeaseTest {
   void aWrongSettingIsRefusedAtOnce(String key, String rule) {
     assertThatThrownBy(() -> lease(start(key), "wrong", "a")).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(rule);
+  }
+
+  /** A change of a token may reach the node a second late. */
+  private void awaitValidity(String secret, boolean isValid) throws InterruptedException {
+    while ((catchThrowable(() -> Flotilla.at(url).token(secret).connect().close()) == null) != isValid) {
+      Thread.sleep(50);
+    }
+  }
+
+  private Config send(int status, String method, String path, String json) throws IOException, InterruptedException {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).header("Authorization", "Bearer " + token)
+          .header("Content-Type", "application/json").method(method, HttpRequest.BodyPublishers.ofString(json)).build();
+      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+      return ConfigFactory.parseString(response.body());
+    }
   }
 
   private ActorSystem start(String keys) {

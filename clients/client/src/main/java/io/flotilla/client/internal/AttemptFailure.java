@@ -11,9 +11,11 @@ import java.util.stream.Stream;
  * What an attempt without a result proves.
  *
  * @param reachedNode whether the URL leads to a node of Flotilla
- * @param rulesOutUrl whether a repetition is useless at this URL, though it may succeed at another
  */
-record AttemptFailure(Failure failure, boolean reachedNode, boolean rulesOutUrl) {
+record AttemptFailure(Failure failure, boolean reachedNode, Retry retry) {
+  /** Where another attempt may succeed, unless the failure is final. */
+  enum Retry { ANYWHERE, ONLY_AT_OTHER_URLS, AT_SAME_NODE }
+
   private static final int MAX_CAUSES = 10;
 
   static AttemptFailure of(Endpoint endpoint, Answer answer) {
@@ -26,13 +28,13 @@ record AttemptFailure(Failure failure, boolean reachedNode, boolean rulesOutUrl)
         ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
         : Failure.of(Kind.UNAVAILABLE, endpoint + " responds: " + answer.describe());
     boolean isRefusedByProxy = answer.isTooLargeForProxy() || (status == 400 && !answer.isProblem());
-    return new AttemptFailure(failure, answer.isProblem(), isRefusedByProxy);
+    return new AttemptFailure(failure, answer.isProblem(), isRefusedByProxy ? Retry.ONLY_AT_OTHER_URLS : Retry.ANYWHERE);
   }
 
   static AttemptFailure of(Endpoint endpoint, Throwable error) {
     Kind kind = hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
     Failure failure = new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error));
-    return new AttemptFailure(failure, false, kind == Kind.UNTRUSTED);
+    return new AttemptFailure(failure, false, kind == Kind.UNTRUSTED ? Retry.ONLY_AT_OTHER_URLS : Retry.ANYWHERE);
   }
 
   private static String describe(Throwable error) {
@@ -51,20 +53,20 @@ record AttemptFailure(Failure failure, boolean reachedNode, boolean rulesOutUrl)
     return Stream.iterate(error, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES).anyMatch(type::isInstance);
   }
 
-  /** The same refusal, when the next attempt has another token. */
-  AttemptFailure asPassing() {
-    return new AttemptFailure(Failure.of(Kind.UNAVAILABLE, failure.message()), true, false);
+  /** The same refusal, when there is a new token. Other nodes may learn of that token a second later. */
+  AttemptFailure withNewToken() {
+    return new AttemptFailure(Failure.of(Kind.UNAVAILABLE, failure.message()), true, Retry.AT_SAME_NODE);
   }
 
   /** The same refusal, when the supplier of tokens has thrown this. */
   AttemptFailure withoutNewToken(Throwable thrown) {
     String message = failure.message() + "; cannot get a new token: " + thrown;
-    return new AttemptFailure(failure.with(failure.kind(), message), reachedNode, rulesOutUrl);
+    return new AttemptFailure(failure.with(failure.kind(), message), reachedNode, retry);
   }
 
   /** Whether every node would give the same answer. */
   boolean isFinal() {
-    return failure.kind() == Kind.REFUSED && !rulesOutUrl;
+    return failure.kind() == Kind.REFUSED && retry != Retry.ONLY_AT_OTHER_URLS;
   }
 
   /**

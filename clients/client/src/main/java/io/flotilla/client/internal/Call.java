@@ -1,5 +1,6 @@
 package io.flotilla.client.internal;
 
+import io.flotilla.client.internal.AttemptFailure.Retry;
 import io.flotilla.client.internal.Failure.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,7 +164,7 @@ final class Call<T> implements Attempt.Listener {
       boolean asks = isLatest(attempt) && refusedTokens.size() < MAX_TOKENS;
       continues = asks ? transport.tokens().maybeReplace(token) : CompletableFuture.completedFuture(!isLatest(attempt));
     }
-    continues.thenApply(isSo -> isSo ? refusal.asPassing() : refusal)
+    continues.thenApply(isSo -> isSo ? refusal.withNewToken() : refusal)
         .exceptionally(wrapped -> refusal.withoutNewToken(wrapped.getCause()))
         .thenAccept(failed -> onAttemptFailure(attempt, failed));
   }
@@ -179,12 +180,12 @@ final class Call<T> implements Attempt.Listener {
       open.remove(attempt);
       hasLostCopy |= attempt.mayBeApplied();
       lastFailure = failed.failure();
-      if (failed.rulesOutUrl() || (request.triesEachUrlOnce && !failed.reachedNode())) {
+      if (failed.retry() == Retry.ONLY_AT_OTHER_URLS || (request.triesEachUrlOnce && !failed.reachedNode())) {
         hopeless.add(attempt.endpoint());
       }
       givesUp = failed.isFinal() || (hasLostCopy && !request.isRepeatable) || hopeless.size() == transport.endpoints().count();
       if (!givesUp && isLatest(attempt)) {
-        retryLater(attempt);
+        retryLater(attempt, failed);
       }
     }
     if (givesUp) {
@@ -192,8 +193,12 @@ final class Call<T> implements Attempt.Listener {
     }
   }
 
-  private void retryLater(Attempt failed) {
+  private void retryLater(Attempt failed, AttemptFailure why) {
     LOG.log(System.Logger.Level.DEBUG, () -> Text.printable(request.subject + ": " + lastFailure.message()));
+    if (why.retry() == Retry.AT_SAME_NODE) {
+      setTimer(0, () -> send(failed.endpoint(), Optional.of(failed)));
+      return;
+    }
     int rounds = ++failures / transport.endpoints().count();
     boolean endsRound = failures % transport.endpoints().count() == 0;
     failed.endpoint().connections().leaveAddress(turn);
