@@ -15,6 +15,8 @@ info:
 
     - Responses may gain fields in later versions. Requests with unknown fields or query parameters are refused.
     - Every error is a problem document (RFC 9457). Its `outcome` says whether a write may have been applied.
+    - Any request may have the header `Flotilla-Path-Checksum`: the CRC-32 of its percent-decoded path, in decimal.
+      If a proxy has changed the path, the response is 400.
     - `HEAD` works wherever `GET` does.
 servers:
   - url: /

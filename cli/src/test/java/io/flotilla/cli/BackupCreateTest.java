@@ -64,10 +64,7 @@ class BackupCreateTest {
       exchange.getResponseBody().write(body, 0, requests.size() <= brokenResponses ? body.length / 2 : body.length);
       exchange.close();
     });
-    node.createContext("/v1/backup/parts", exchange -> {
-      exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
-      exchange.close();
-    });
+    node.createContext("/v1/backup/parts", exchange -> ScriptedNode.refuse(exchange, 404)); // as a node of 1.0.0
     return create(options);
   }
 
@@ -100,7 +97,11 @@ class BackupCreateTest {
     node.createContext("/", exchange -> {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       requests.add(body);
-      exchange.sendResponseHeaders(body.contains("lacks") ? status : 200, 0);
+      if (body.contains("lacks") && status != 200) {
+        ScriptedNode.refuse(exchange, status);
+        return;
+      }
+      exchange.sendResponseHeaders(200, 0);
       exchange.getResponseBody().write(exchange.getRequestURI().getPath().equals("/v1/backup") ? backup : new byte[] {'{', '}'});
       exchange.close();
     });

@@ -59,14 +59,15 @@ class BackupRestoreTest {
     node.createContext("/", exchange -> {
       String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
       requests.add(request);
-      exchange.sendResponseHeaders(statuses.getOrDefault(request, 200), 0);
+      if (statuses.containsKey(request)) {
+        ScriptedNode.refuse(exchange, statuses.get(request));
+        return;
+      }
+      exchange.sendResponseHeaders(200, 0);
       exchange.getResponseBody().write(bytesOf(answer));
       exchange.close();
     });
-    node.createContext("/v1/backup/parts", exchange -> {
-      exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
-      exchange.close();
-    });
+    node.createContext("/v1/backup/parts", exchange -> ScriptedNode.refuse(exchange, 404)); // as a node of 1.0.0
     node.start();
   }
 

@@ -106,6 +106,7 @@ class CommandLineTest {
   @Test
   void aMissingKeyGivesStatus1() {
     status = 404;
+    body = "{\"outcome\":\"not-applied\"}";
     assertThat(flotilla.run("kv", "get", "k", "--endpoint", url())).isEqualTo(1);
     assertThat(flotilla.err()).contains("no key 'k'");
   }

@@ -56,7 +56,7 @@ class KvTransferCommandsTest {
   @CsvSource({"--prefix old/ --to-prefix new/, new%2Fa", "--to-prefix new/, new%2Fold%2Fa", "--prefix old/ --to-prefix=, a"})
   void anImportReplacesThePrefix(String options, String key) throws IOException {
     assertThat(node.run(flotilla, "kv import " + fileWith("{'key':'old/a','value':''}") + " " + options,
-        "200 {'admin':true}", "404 {}", "412 {}", "404 {}", "200 {}")).isZero();
+        "200 {'admin':true}", ScriptedNode.refusal(404), ScriptedNode.refusal(412), ScriptedNode.refusal(404), "200 {}")).isZero();
 
     assertThat(node.requests.getLast()).startsWith("PUT /v1/kv/" + key + "?version=0");
   }

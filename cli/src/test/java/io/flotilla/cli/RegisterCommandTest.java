@@ -17,7 +17,7 @@ class RegisterCommandTest {
 
   @Test
   void aWriteThatWasNotAppliedIsRepeated() {
-    assertThat(node.run(flotilla, "register put a/b x --if-version 3", "503 {}", WRITTEN)).isZero();
+    assertThat(node.run(flotilla, "register put a/b x --if-version 3", ScriptedNode.refusal(503), WRITTEN)).isZero();
     assertThat(flotilla.out().lines()).containsExactly("version 4");
     assertThat(node.requests).hasSize(2).containsOnly("PUT /v1/registers/a%2Fb?version=3");
   }
@@ -33,7 +33,7 @@ class RegisterCommandTest {
 
   @Test
   void anOlderNodeIsNamedAsTheCause() {
-    assertThat(node.run(flotilla, "register put a x", "404 {}")).isEqualTo(1);
+    assertThat(node.run(flotilla, "register put a x", ScriptedNode.refusal(404))).isEqualTo(1);
     assertThat(flotilla.err()).contains("older version");
   }
 

@@ -37,6 +37,19 @@ final class ScriptedNode implements AutoCloseable {
     server.start();
   }
 
+  /** A node's error always has an outcome, unlike that of a proxy. */
+  static String refusal(int status) {
+    return status + " {'outcome':'not-applied'}";
+  }
+
+  /** The same for tests that have their own server. */
+  static void refuse(HttpExchange exchange, int status) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write("{\"outcome\":\"not-applied\"}".getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
   /** Runs a command with this node, and returns its exit status. */
   int run(CapturedCommandLine flotilla, String line, String... responses) {
     answers.addAll(List.of(responses));

@@ -35,7 +35,7 @@ class TablesCommandTest {
 
   @Test
   void aChangeBeginsAgainIfAnotherOneWasFirst() {
-    assertThat(node.run(flotilla, "tables create web --family page", NO_TABLE, "412 {}", table(7, FAMILIES),
+    assertThat(node.run(flotilla, "tables create web --family page", NO_TABLE, ScriptedNode.refusal(412), table(7, FAMILIES),
         table(7, FAMILIES))).isZero();
 
     assertThat(node.requests).filteredOn(request -> request.startsWith("PUT"))

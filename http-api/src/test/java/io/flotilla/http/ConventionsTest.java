@@ -43,6 +43,15 @@ class ConventionsTest {
     assertThat(new String(server.store.requests().getLast().firstKey(), StandardCharsets.UTF_8)).isEqualTo(key);
   }
 
+  /** The checksum is that of {@code /v1/kv/a//é +}. */
+  @ParameterizedTest
+  @CsvSource({"/v1/kv/a%2F%2F%C3%A9%20%2B, 200", "/v1/kv/a//%c3%a9%20+?lease=keep, 200", "/v1/kv/a/%C3%A9%20+, 400",
+      "/v1/kv/%FF, 400", "/v1/elsewhere, 400"})
+  void aPathMustMatchItsChecksum(String path, int status) {
+    assertThat(server.send("PUT", path, "", "Flotilla-Path-Checksum", "1402572906").statusCode()).isEqualTo(status);
+    assertThat(server.store.requests()).hasSize(status == 200 ? 2 : 1);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"/v1/kv/a", "/v1/kv/absent", "/v1/kv", "/v1/cluster", "/readyz"})
   void noProxyMayKeepARead(String path) {

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import javax.net.ssl.HttpsURLConnection;
+import java.util.zip.CRC32;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -62,8 +63,19 @@ public final class Endpoints {
       return new Request(method, path, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
 
-    private boolean isChange() {
+    boolean isChange() {
       return !method.equals("GET");
+    }
+
+    boolean hasSession() {
+      return headers.containsKey("Flotilla-Session");
+    }
+
+    /** With it, a node notices if a proxy has turned the key {@code a//b} into {@code a/b}. */
+    private long pathChecksum() {
+      CRC32 checksum = new CRC32();
+      checksum.update(URI.create(path).getPath().getBytes(StandardCharsets.UTF_8));
+      return checksum.getValue();
     }
 
     /** Adds a session, by which the cluster recognises a retry of this request. */
@@ -145,6 +157,7 @@ public final class Endpoints {
   }
 
   private final List<URI> nodes;
+  private final List<NodeAddresses> addresses;
   private final Duration timeout;
   private final Optional<SSLSocketFactory> trusted;
   private final Tokens tokens;
@@ -161,6 +174,7 @@ public final class Endpoints {
   public Endpoints(List<URI> nodes, Duration timeout, Optional<SSLSocketFactory> trusted, Tokens tokens) {
     this.tokens = tokens;
     this.nodes = List.copyOf(nodes);
+    this.addresses = nodes.stream().map(node -> new NodeAddresses(node, trusted)).toList();
     this.timeout = timeout;
     this.trusted = trusted;
   }
@@ -257,45 +271,91 @@ public final class Endpoints {
   /** {@code reader} gets the unread body of a successful response. */
   private Answer send(Request request, Optional<Consumer<InputStream>> reader, AfterLoss afterLoss) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    IOException refused = new IOException("no endpoint");
-    IOException lost = null;
-    Answer unavailable = null;
+    Attempts attempts = new Attempts(request, reader, afterLoss);
     int begin = first;
     for (int attempt = 0; attempt < nodes.size() || mayAskAgain(attempt, deadline); attempt++) {
       int index = (begin + attempt) % nodes.size();
-      URI node = nodes.get(index);
-      HttpURLConnection connection = connection(node, request);
-      try {
-        connection.connect();
-      } catch (SSLException e) {
-        refused = new IOException("%s: no secure connection (%s); use --cacert to specify the CA certificates to trust".formatted(node,
-            e.getMessage()), e);
-        continue;
-      } catch (IOException e) {
-        refused = new IOException("%s does not respond".formatted(node), e);
-        continue;
+      NodeAddresses host = addresses.get(index);
+      for (Optional<InetAddress> address : host.inOrder()) {
+        Optional<Answer> answer = attempts.tryAt(nodes.get(index), host.open(address, request.path()));
+        if (answer.isPresent()) {
+          first = index;
+          host.onAnswered(address);
+          return answer.get();
+        }
+      }
+    }
+    return attempts.lastAnswerOrThrow();
+  }
+
+  /** The attempts at one request, with their latest failure of each kind. */
+  private final class Attempts {
+    private final Request request;
+    private final Optional<Consumer<InputStream>> reader;
+    private final AfterLoss afterLoss;
+    private IOException refused = new IOException("no endpoint");
+    private Optional<IOException> insecure = Optional.empty();
+    private Optional<IOException> lost = Optional.empty();
+    private Optional<Answer> unavailable = Optional.empty();
+
+    Attempts(Request request, Optional<Consumer<InputStream>> reader, AfterLoss afterLoss) {
+      this.request = request;
+      this.reader = reader;
+      this.afterLoss = afterLoss;
+    }
+
+    /** Empty after a failure that is worth another attempt. */
+    Optional<Answer> tryAt(URI node, HttpURLConnection connection) throws IOException {
+      prepare(connection, node, request);
+      if (!maybeConnect(node, connection)) {
+        return Optional.empty();
       }
       try {
-        Answer answer = exchange(connection, request, reader);
-        if (answer.status() != SERVICE_UNAVAILABLE) {
-          first = index;
-          return answer;
-        }
-        unavailable = answer;
+        return onAnswer(exchange(connection, request, reader));
       } catch (IOException e) {
-        lost = new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e);
+        lost = Optional.of(new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e));
         if (request.isChange()) {
           hasLostChange = true;
         }
         if (afterLoss == AfterLoss.FAIL) {
-          throw lost;
+          throw lost.get();
         }
+        return Optional.empty();
       }
     }
-    if (unavailable != null && (lost == null || !request.isChange())) {
-      return unavailable;
+
+    private boolean maybeConnect(URI node, HttpURLConnection connection) {
+      try {
+        connection.connect();
+        return true;
+      } catch (SSLException e) {
+        insecure = Optional.of(new IOException("%s: no secure connection (%s); use --cacert to specify the CA certificates to trust"
+            .formatted(node, e.getMessage()), e));
+      } catch (IOException e) {
+        refused = new IOException("%s does not respond".formatted(node), e);
+      }
+      return false;
     }
-    throw lost == null ? refused : lost;
+
+    /** A proxy's page counts as a lost response. For a read, its 5xx only means that the cluster is unavailable. */
+    private Optional<Answer> onAnswer(Answer answer) throws IOException {
+      boolean isFromProxy = Outcomes.isFromProxy(answer);
+      if (isFromProxy && (request.isChange() || answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR)) {
+        throw new IOException("status %d, not from Flotilla but probably from a proxy".formatted(answer.status()));
+      }
+      if (isFromProxy || answer.status() == SERVICE_UNAVAILABLE) {
+        unavailable = Optional.of(answer);
+        return Optional.empty();
+      }
+      return Optional.of(lost.isPresent() ? Outcomes.afterLostCopy(request, answer) : answer);
+    }
+
+    Answer lastAnswerOrThrow() throws IOException {
+      if (unavailable.isPresent() && (lost.isEmpty() || !request.isChange())) {
+        return unavailable.get();
+      }
+      throw lost.orElse(insecure.orElse(refused));
+    }
   }
 
   /** Whether a change has reached a node that then did not answer. */
@@ -328,12 +388,9 @@ public final class Endpoints {
     return attempt < nodes.size() * ROUNDS && System.nanoTime() - deadline < 0;
   }
 
-  /** Uses the JDK's old HTTP client. The new one takes a quarter of a second to load, which is most of a command's run time. */
-  private HttpURLConnection connection(URI node, Request request) throws IOException {
-    HttpURLConnection connection = (HttpURLConnection) node.resolve(request.path()).toURL().openConnection();
-    if (connection instanceof HttpsURLConnection secure) {
-      trusted.ifPresent(secure::setSSLSocketFactory);
-    }
+  private void prepare(HttpURLConnection connection, URI node, Request request) throws IOException {
+    connection.setInstanceFollowRedirects(false); // Otherwise a proxy's login page could pass for a value.
+    connection.setRequestProperty("Flotilla-Path-Checksum", Long.toString(request.pathChecksum()));
     connection.setConnectTimeout((int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
     connection.setReadTimeout((int) timeout.toMillis());
     tokens.tokenFor(node).ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
@@ -343,7 +400,6 @@ public final class Endpoints {
       connection.setDoOutput(true);
       connection.setFixedLengthStreamingMode(request.body().length); // also disables the client's own retries
     }
-    return connection;
   }
 
   private static Answer exchange(HttpURLConnection connection, Request request, Optional<Consumer<InputStream>> reader)

@@ -31,11 +31,12 @@ public final class Retries {
    */
   public Endpoints.Answer send(Endpoints.Request request) throws IOException {
     long deadline = System.nanoTime() + limit.toNanos();
+    Copies copies = new Copies(nodes, request);
     for (boolean isFirst = true;; isFirst = false) {
       stopIfInterrupted();
       String problem;
       try {
-        Endpoints.Answer answer = nodes.send(request);
+        Endpoints.Answer answer = copies.sendNext();
         hasReachedNode = true;
         if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
           return answer;

@@ -2,6 +2,7 @@ package io.flotilla.cli.jobs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.Copies;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -14,7 +15,7 @@ import java.util.Map;
 final class JobsApi {
   private static final String PATH = "/v1/mapreduce/jobs";
   private static final Duration PAUSE = Duration.ofMillis(250);
-  private static final int UNAVAILABLE = 503;
+  private static final int BAD_GATEWAY = 502;
   private static final int OUTCOME_UNKNOWN = 504;
 
   private final Endpoints endpoints;
@@ -51,13 +52,14 @@ final class JobsApi {
     return PATH + '/' + Endpoints.encode(id);
   }
 
-  /** Retries while the response is 503 or 504, or missing. All requests of this class are safe to repeat. */
+  /** Retries while the response is 502, 503 or 504, or missing. All requests of this class are safe to repeat. */
   private JsonNode ask(Request request, Duration patience) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
+    Copies copies = new Copies(endpoints, request);
     while (true) {
       try {
-        Answer answer = endpoints.send(request);
-        boolean again = answer.status() == UNAVAILABLE || answer.status() == OUTCOME_UNKNOWN;
+        Answer answer = copies.sendNext();
+        boolean again = answer.status() >= BAD_GATEWAY && answer.status() <= OUTCOME_UNKNOWN;
         if (!again || System.nanoTime() - deadline > 0) {
           return Endpoints.ok(answer);
         }

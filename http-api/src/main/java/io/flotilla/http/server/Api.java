@@ -61,9 +61,10 @@ final class Api {
     Target target = Target.parse(request.target());
     String method = method(request);
     Optional<Resource> resource = routes.find(target.segments(), method);
-    Optional<Route> route = resource.map(found -> found.routes().get(method));
+    Optional<Problem> rewritten = PathChecksum.mismatchOf(request, target);
+    Optional<Route> route = rewritten.isPresent() ? Optional.empty() : resource.map(found -> found.routes().get(method));
     CompletionStage<Response> answer = route.map(found -> answer(new Call(found, target, request, Caller.STRANGER)))
-        .orElseGet(() -> CompletableFuture.completedFuture(Answers.problem(noRoute(resource, method))));
+        .orElseGet(() -> CompletableFuture.completedFuture(Answers.problem(rewritten.orElseGet(() -> noRoute(resource, method)))));
     return answer.thenApply(response -> {
       if (route.filter(Route::isLoad).isPresent()) {
         load.onRequest(System.nanoTime() - startedNanos);
