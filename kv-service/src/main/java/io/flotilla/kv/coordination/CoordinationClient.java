@@ -236,7 +236,7 @@ public final class CoordinationClient implements KvClient {
 
   private <T> void onPlace(KvRequest.Join join, Lease lease, KvReply place, CompletableFuture<T> result, Function<Optional<HeldLock>, T> resultOf) {
     if (!lease.isValid() || place instanceof KvReply.NoLease) {
-      lease.giveUp();
+      lease.lose();
     }
     if (result.isDone()) {
       return;
@@ -265,7 +265,7 @@ public final class CoordinationClient implements KvClient {
   /** Continues a watch after the id, if there is one. */
   public CompletableFuture<Watch> watch(Topic topic, Optional<WatchId> after, Consumer<WatchEvent> listener) {
     return watches.current(topic, after).thenApply(Watch::pageOf).thenApply(now -> startWatch(topic, after.orElse(now.next()), listener))
-        .toCompletableFuture();
+        .thenApply(Watch::loggingFailure).toCompletableFuture();
   }
 
   Watch startWatch(Topic topic, WatchId after, Consumer<WatchEvent> listener) {

@@ -8,6 +8,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.text.Printable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -20,9 +21,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A lease that renews itself after each third of its TTL, until it is closed or lost. Thread-safe. */
 public final class Lease implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
   private static final int TRUSTED_PERCENT = 99;
 
   private final CoordinationClient client;
@@ -113,7 +117,7 @@ public final class Lease implements AutoCloseable {
       if (reply instanceof KvReply.Granted) {
         onRenewed(sentNanos);
       } else if (reply instanceof KvReply.NoLease) {
-        giveUp();
+        lose();
       } else {
         renew();
       }
@@ -124,13 +128,27 @@ public final class Lease implements AutoCloseable {
     if (isValid()) {
       inBackground("The check of a lease", time.after(time.until(validUntilNanos)).thenRun(this::giveUpIfLate));
     } else {
-      giveUpOn(callbacks);
+      loseOn(callbacks);
     }
   }
 
   /** The timers of a closed client fail, which is no fault. */
   private void inBackground(String what, CompletionStage<Void> work) {
     Background.watch(what, work.exceptionallyCompose(_ -> isLost ? CompletableFuture.completedFuture(null) : work));
+  }
+
+  /** Gives the lease up although the program still needs it. Only the log has the reason, because {@link #lost} has none. */
+  void lose() {
+    loseOn(Runnable::run);
+  }
+
+  private void loseOn(Executor executor) {
+    boolean wasLost = isLost;
+    String reason = isValid() ? "the store no longer has it" : "it could not be renewed in time";
+    giveUpOn(executor);
+    if (!wasLost) {
+      LOG.warn("The lease for '{}' is lost: {}", Printable.line(id().unit().utf8()), reason);
+    }
   }
 
   void giveUp() {
@@ -181,7 +199,7 @@ public final class Lease implements AutoCloseable {
     dependents.add(fail);
     var _ = result.whenComplete((_, _) -> dependents.remove(fail));
     if (!isValid()) {
-      giveUp();
+      lose();
     }
     return result;
   }

@@ -5,14 +5,18 @@ import io.flotilla.kv.WatchId;
 import io.flotilla.kv.watch.WatchEvent;
 import io.flotilla.kv.watch.WatchReply;
 import io.flotilla.kv.watch.Watches;
+import io.flotilla.text.Printable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes the events of a topic to a listener, one at a time, until it is closed. It continues by itself after failures of nodes. Thread-safe. */
 public final class Watch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
   private static final Duration POLL_LIMIT = Duration.ofSeconds(15);
 
   private final Watches watches;
@@ -50,6 +54,15 @@ public final class Watch implements AutoCloseable {
   void closeOn(Executor callbacks) {
     isClosed = true;
     callbacks.execute(() -> ended.complete(null));
+  }
+
+  /** For a watch of a program, which may never look at {@link #ended}. */
+  Watch loggingFailure() {
+    ended().exceptionally(failure -> {
+      LOG.warn("The watch of {} has ended", Printable.line(topic.range().toString()), failure.getCause());
+      return null;
+    });
+    return this;
   }
 
   void poll() {

@@ -3,6 +3,9 @@ package io.flotilla.kv.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
@@ -56,9 +59,11 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -70,6 +75,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** The client connects over Artery to a real group with one replica, which writes to disk. */
 class KvClientTest {
@@ -292,6 +298,37 @@ class KvClientTest {
         .allMatch(read -> done(read) instanceof KvReply.NotFound);
     assertThat(IntStream.range(0, locks.size()).filter(i -> locks.get(i).handle((held, _) -> held == null).join()))
         .allMatch(i -> isFree("race/" + i));
+  }
+
+  @Test
+  void aLeaseOrWatchThatEndsUnaskedLogsWhy() throws InterruptedException {
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+      @Override
+      protected void append(ILoggingEvent line) {
+        if (line.getFormattedMessage().contains("logged")) {
+          lines.add(line.getFormattedMessage());
+        }
+      }
+    };
+    Logger log = (Logger) LoggerFactory.getLogger(Lease.class.getPackageName());
+    appender.start();
+    log.addAppender(appender);
+    try {
+      client.lease("logged/closed", TTL).join().close();
+      Lease revoked = client.lease("logged", TTL).join();
+      done(client.execute(new KvRequest.Revoke(revoked.id())));
+      assertThat(client.lock("logged", revoked)).failsWithin(PATIENCE);
+      assertThat(lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("The lease for 'logged' is lost: the store no longer has it");
+
+      client.watch(Topic.key("logged"), _ -> {
+        throw new IllegalStateException("a bug in the listener");
+      }).join();
+      done(client.put("logged", new byte[1]));
+      assertThat(lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).startsWith("The watch of ['logged'");
+    } finally {
+      log.detachAppender(appender);
+    }
   }
 
   @Test
