@@ -12,23 +12,6 @@ import java.nio.file.Path;
 
 /** A real nginx on a loopback port. It is one process, and writes only below the test's folder. */
 final class Nginx implements AutoCloseable {
-  private static final String FRAME = """
-      daemon off;
-      master_process off;
-      pid pid;
-      error_log stderr;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path body;
-        proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi;
-        scgi_temp_path scgi;
-        uwsgi_temp_path uwsgi;
-        %s
-      }
-      """;
-
   final int port = LocalCluster.freePorts(1);
   private final Process process;
 
@@ -42,11 +25,30 @@ final class Nginx implements AutoCloseable {
   Nginx(Path folder, String site) throws IOException {
     Path home = Files.createTempDirectory(folder, "nginx");
     Path log = home.resolve("log");
-    Files.writeString(home.resolve("conf"), FRAME.formatted(site.replaceAll("listen \\d+", "listen 127.0.0.1:" + port)));
+    Files.writeString(home.resolve("conf"), wholeConfig(site.replaceAll("listen \\d+", "listen 127.0.0.1:" + port)));
     process = new ProcessBuilder("nginx", "-p", home.toString(), "-c", "conf")
         .redirectErrorStream(true).redirectOutput(log.toFile()).start();
     Await.until("nginx listens", () -> Files.exists(home.resolve("pid")) || !process.isAlive());
     assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+  }
+
+  private static String wholeConfig(String site) {
+    return """
+        daemon off;
+        master_process off;
+        pid pid;
+        error_log stderr;
+        events {}
+        http {
+          access_log off;
+          client_body_temp_path body;
+          proxy_temp_path proxy;
+          fastcgi_temp_path fastcgi;
+          scgi_temp_path scgi;
+          uwsgi_temp_path uwsgi;
+          %s
+        }
+        """.formatted(site);
   }
 
   @Override
