@@ -130,15 +130,6 @@ public final class Access {
     }
   }
 
-  /** Refuses a call without a valid token or certificate. */
-  boolean permits(Call call, Predicate<Permissions> isEnough) {
-    if (!isOn()) {
-      return true;
-    }
-    AccessList list = list();
-    return isEnough.test(list.names().get(nameOf(call.metadata, list)));
-  }
-
   /** For a request that is not a call. */
   void admitAnyName(Metadata metadata, String request) {
     try {

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The calls that only operators may make: snapshots, defragmentation, and the transfer of the leadership. */
+/** The operators' calls: snapshots, defragmentation, and the transfer of the leadership. */
 final class MaintenanceCalls {
   private static final EtcdError BUSY =
       EtcdError.ofFlotilla(Code.UNAVAILABLE, "this node is already sending a snapshot; try again later, or use another node");
@@ -50,10 +50,7 @@ final class MaintenanceCalls {
 
   /** Finishes the latest compaction, and frees its space. As in etcd, that concerns only this node's disk. */
   CompletionStage<Body> defragment(Call call) {
-    if (!context.access.permits(call, MaintenanceCalls::mayDefragment)) { // Released versions let any user succeed.
-      return context.pages.state(GroupRequest.Kind.STALE_QUERY).thenApply(state -> context.done(state.revision()));
-    }
-    context.access.admitOperator(call, MaintenanceCalls::mayDefragment);
+    context.access.admitOperator(call, _ -> true); // Released versions allow it to any user, so it is only audited.
     return sweepNow(call).thenCompose(state -> reclaim().thenApply(reply -> switch (reply) {
       case AdminReply.Done _ -> context.done(state.revision());
       case AdminReply.Conflict(String detail) -> throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, detail).exception();
@@ -61,10 +58,6 @@ final class MaintenanceCalls {
       case AdminReply.InProgress _, AdminReply.NotFound _, AdminReply.Invalid _, AdminReply.OutcomeUnknown _ ->
           throw new IllegalStateException("unexpected reply: " + reply);
     }));
-  }
-
-  private static boolean mayDefragment(Permissions permissions) {
-    return permissions.admin() || permissions.operate() || permissions.write().contains(Access.SCHEME);
   }
 
   /** At a lower level, the sweep comes at its usual time. */
