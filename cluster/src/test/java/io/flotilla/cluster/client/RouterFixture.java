@@ -23,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,9 +39,9 @@ final class RouterFixture implements AutoCloseable {
 
   private static final long TICK_MILLIS = 25;
 
-  private final ActorTestKit kit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
+  private final ActorTestKit kit = ActorTestKit.create(SteppedScheduler.CONFIG.withFallback(ConfigFactory.load()));
   private final AtomicLong nowNanos = new AtomicLong();
-  private final ManualTime time = ManualTime.get(kit.system());
+  private final SteppedScheduler time = (SteppedScheduler) kit.system().classicSystem().scheduler();
   private final Map<String, TestInbox<RaftPeer.Command>> replicas = new TreeMap<>();
   private final Map<String, TestInbox<RaftPeer.Command>> bulkLanes = new TreeMap<>();
   private final ActorRef<Object> router;
