@@ -56,7 +56,7 @@ class EmbeddedConfigTest {
     });
     try {
       Config application = Nodes.config(folder, 7355, "");
-      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of(), Set.of())).config();
+      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of(), Set.of(), ContextLoader.FLOTILLA)).config();
     } finally {
       thread.setContextClassLoader(before);
     }
