@@ -16,26 +16,25 @@ import java.util.concurrent.locks.LockSupport;
  * reply would wait forever. The threads end by themselves. Thread-safe.
  */
 public final class Callbacks implements Executor {
-  private static final long LOOK_NANOS = Duration.ofMillis(10).toNanos();
+  private static final Duration LOOK_INTERVAL = Duration.ofMillis(10);
   private static final long FLUSH_NANOS = Duration.ofMillis(1).toNanos();
   /** A single look could hit a short wait for a lock. */
   private static final int MAX_LOOKS_ASLEEP = 2;
   /** For a thread that computes or reads a socket. Looks are counted, so that a pause of the whole JVM has no effect. */
-  private static final int MAX_LOOKS_BEHIND = 50;
-
-  private record Task(Runnable callback, long queuedLook) {}
+  private static final int MAX_LOOKS_RUNNING = 50;
 
   /** Platform threads, because the application's virtual threads could otherwise delay the renewal of leases. */
   private final Executor threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
       new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("flotilla-callbacks-", 1).factory());
   private final Runnable flush;
-  private final Queue<Task> waiting = new ArrayDeque<>();
+  private final Duration lookInterval;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean hasTurn;
   private boolean isWatching;
   /** Null unless a turn has begun to run. */
   private volatile Thread runner;
-  private long looks;
-  private long runningTaskQueuedLook;
+  /** Both counts start again with each callback. Otherwise a burst of short ones would lose its order. */
+  private int looks;
   private int looksAsleep;
 
   public Callbacks() {
@@ -44,7 +43,12 @@ public final class Callbacks implements Executor {
 
   /** {@code flush} sends the requests that callbacks have made. It runs between callbacks, and after each turn. */
   public Callbacks(Runnable flush) {
+    this(flush, LOOK_INTERVAL);
+  }
+
+  Callbacks(Runnable flush, Duration lookInterval) {
     this.flush = flush;
+    this.lookInterval = lookInterval;
   }
 
   /** Whether the caller is a callback that a flush will follow. */
@@ -54,7 +58,7 @@ public final class Callbacks implements Executor {
 
   @Override
   public synchronized void execute(Runnable callback) {
-    waiting.add(new Task(callback, looks));
+    waiting.add(callback);
     if (!hasTurn) {
       threads.execute(this::runTurn);
       hasTurn = true;
@@ -80,7 +84,6 @@ public final class Callbacks implements Executor {
 
   private synchronized Runnable beginTurn() {
     runner = Thread.currentThread();
-    looksAsleep = 0;
     return next();
   }
 
@@ -89,13 +92,13 @@ public final class Callbacks implements Executor {
     if (!isInTurn()) {
       return null;
     }
-    Task task = waiting.poll();
-    if (task == null) {
+    if (waiting.isEmpty()) {
       endTurn();
       return null;
     }
-    runningTaskQueuedLook = task.queuedLook;
-    return task.callback;
+    looks = 0;
+    looksAsleep = 0;
+    return waiting.remove();
   }
 
   private void endTurn() {
@@ -105,25 +108,25 @@ public final class Callbacks implements Executor {
 
   private void watch() {
     do {
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(lookInterval.toNanos());
       maybeAbandonTurn().forEach(Thread::startVirtualThread);
     } while (keepsWatching());
   }
 
-  /** Returns the work that a blocked turn has left. */
-  private synchronized List<Runnable> maybeAbandonTurn() {
+  /** Takes one look. Returns the work that a blocked turn has left. */
+  synchronized List<Runnable> maybeAbandonTurn() {
     if (runner == null) {
       return List.of();
     }
     looks++;
     Thread.State state = runner.getState();
     looksAsleep = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING ? looksAsleep + 1 : 0;
-    if (looksAsleep < MAX_LOOKS_ASLEEP && looks - runningTaskQueuedLook < MAX_LOOKS_BEHIND) {
+    if (looksAsleep < MAX_LOOKS_ASLEEP && looks < MAX_LOOKS_RUNNING) {
       return List.of();
     }
     endTurn();
     flush.run();
-    List<Runnable> left = waiting.stream().map(Task::callback).toList();
+    List<Runnable> left = List.copyOf(waiting);
     waiting.clear();
     return left;
   }
