@@ -220,6 +220,11 @@ final class LockRequest {
       }
     }
     place.ifPresent(call -> call.cancel(false));
+    if (place.isPresent() && mustKeepPlace()) {
+      withdrawn.cancel(false);
+      left.complete(null);
+      return;
+    }
     if (place.isPresent() && !ownsLease) {
       othersOfSameLock().forEach(LockRequest::onReleasedByOther);
       lease.whenLost(this::onLostWhileLeaving, left);
@@ -236,6 +241,16 @@ final class LockRequest {
     }
     Futures.whenEnded(ownsLease ? lease.end() : CompletableFuture.completedFuture(null),
         (ignored, failure) -> left.complete(null));
+  }
+
+  /** A wait that the client's close has ended must not release the lock under another request's holder. */
+  private boolean mustKeepPlace() {
+    boolean isEndedByClose = transport.isClosed() && turn.isCompletedExceptionally();
+    return isEndedByClose && othersOfSameLock().stream().anyMatch(LockRequest::holds);
+  }
+
+  private synchronized boolean holds() {
+    return isGranted && hasPlace();
   }
 
   /** The store is probably out of reach, so the caller stops waiting. A loss by the client's close says nothing about that. */

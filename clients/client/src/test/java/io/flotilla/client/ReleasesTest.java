@@ -108,6 +108,27 @@ class ReleasesTest {
   }
 
   @Test
+  void closeKeepsAHeldLockThatItsLeaseAsksForAgain() {
+    Script grantsOnce = inTurn(this::answer, request -> {
+      queued.complete(null);
+      SILENT.answer(request);
+    });
+    Flotilla own = cluster.client(cluster.node(request -> {
+      Script script = request.target().endsWith("/free") ? grantsOnce : this::answer;
+      script.answer(request);
+    }).url());
+    Lease lease = own.lease("free", TTL);
+    Lock lock = own.lock("free", lease);
+    CompletableFuture<Lock> again = own.async().lock("free", lease);
+    resultOf(queued);
+    own.close();
+    assertThat(released).isNotDone();
+    assertThat(failureOf(again)).isInstanceOf(OutcomeUnknownException.class);
+    lock.close();
+    assertThat(released).isDone();
+  }
+
+  @Test
   void closeReleasesTheHoldOfACacheEvenOnAnInterruptedThread() {
     onRelease = inTurn(request -> request.reply(200, "{\"held\":true,\"ttlMillis\":60000}"), request -> {
       released.complete(null);

@@ -242,7 +242,11 @@ public final class CoordinationClient implements KvClient {
       return;
     }
     switch (place) {
-      case KvReply.Held held -> result.complete(resultOf.apply(Optional.of(new HeldLock(join.lock(), lease, held.token()))));
+      case KvReply.Held held -> {
+        if (lease.maybeHold(result)) {
+          result.complete(resultOf.apply(Optional.of(new HeldLock(join.lock(), lease, held.token()))));
+        }
+      }
       case KvReply.Queued _ when join.queues() ->
           awaitTurn(join.lock(), place, WAIT_LIMIT).thenAccept(next -> onPlace(join, lease, next, result, resultOf));
       case KvReply.Queued _, KvReply.Taken _ -> result.complete(resultOf.apply(Optional.empty()));

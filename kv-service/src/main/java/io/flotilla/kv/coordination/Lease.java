@@ -11,6 +11,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.text.Printable;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A lease that renews itself after each third of its TTL, until it is closed or lost. Thread-safe. */
+@SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
 public final class Lease implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
   private static final int TRUSTED_PERCENT = 99;
@@ -36,10 +38,12 @@ public final class Lease implements AutoCloseable {
   private final Executor callbacks;
   private final Closing closing;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
-  /** Each fails an open result. Callbacks on {@link #lost} could not be removed, and would pile up. */
-  private final Set<Runnable> dependents = Collections.synchronizedSet(new LinkedHashSet<>());
+  /** The open results that a loss fails. Callbacks on {@link #lost} could not be removed, and would pile up. */
+  private final Set<CompletableFuture<?>> dependents = Collections.synchronizedSet(new LinkedHashSet<>());
   /** The lock of each result that has not been dealt with yet. */
   private final IdentityHashMap<CompletableFuture<?>, Key> waiters = new IdentityHashMap<>();
+  /** The locks that the program holds. All requests of a lease for one lock share one place in the store. */
+  private final Set<Key> held = new HashSet<>();
   private volatile boolean isLost;
   /** Whether the client closes. The lease is lost then, but still leaves queues and locks. */
   private volatile boolean isWithdrawing;
@@ -83,9 +87,8 @@ public final class Lease implements AutoCloseable {
 
   /** Ends the lease with its keys and locks. If the request fails, the lease expires by itself. */
   public CompletableFuture<KvReply> revoke() {
-    giveUp();
-    CompletionStage<KvReply> reply = client.execute(new KvRequest.Revoke(id()));
-    closing.waitFor(reply);
+    isLost = true; // A concurrent close may send the request at once.
+    CompletionStage<KvReply> reply = closing.sendAfter(this::giveUp, () -> client.execute(new KvRequest.Revoke(id())));
     return reply.thenApplyAsync(Function.identity(), callbacks).toCompletableFuture();
   }
 
@@ -158,14 +161,15 @@ public final class Lease implements AutoCloseable {
   private void giveUpOn(Executor executor) {
     isLost = true;
     executor.execute(() -> lost.complete(null));
-    List.copyOf(dependents).forEach(executor::execute);
+    List.copyOf(dependents).forEach(result -> executor.execute(() -> result.completeExceptionally(lostException())));
   }
 
   /** Gives the lease up because the client closes. Without the {@code Leave}, a waiter that has gone would get its lock. */
   synchronized void withdraw() {
     isWithdrawing = true;
     isLost = true;
-    waiters.entrySet().stream().filter(waiter -> waiter.getKey().state() != Future.State.SUCCESS)
+    waiters.entrySet().stream()
+        .filter(waiter -> waiter.getKey().state() != Future.State.SUCCESS && !held.contains(waiter.getValue()))
         .map(waiter -> new KvRequest.Leave(waiter.getValue(), id())).toList().forEach(this::enqueue);
     closing.waitFor(lastWrite);
     giveUpOn(callbacks);
@@ -181,9 +185,20 @@ public final class Lease implements AutoCloseable {
     return result;
   }
 
+  /** Whether the waiter may have its lock. If so, a later {@link #withdraw} neither fails it nor leaves the lock. */
+  synchronized boolean maybeHold(CompletableFuture<?> waiter) {
+    if (isLost || waiter.isDone()) {
+      return false;
+    }
+    dependents.remove(waiter);
+    held.add(waiters.get(waiter));
+    return true;
+  }
+
   private synchronized void onWaitEnded(CompletableFuture<?> result, Throwable failure) {
     Key lock = waiters.remove(result);
-    if (failure != null && !(failure instanceof CoordinationException)) {
+    boolean isAbandoned = failure != null && !(failure instanceof CoordinationException);
+    if (isAbandoned && !isWithdrawing) {
       enqueue(new KvRequest.Leave(lock, id()));
     }
   }
@@ -195,9 +210,8 @@ public final class Lease implements AutoCloseable {
   /** A result that fails when the lease is lost. */
   private <T> CompletableFuture<T> newDependent() {
     CompletableFuture<T> result = new CompletableFuture<>();
-    Runnable fail = () -> result.completeExceptionally(lostException());
-    dependents.add(fail);
-    var _ = result.whenComplete((_, _) -> dependents.remove(fail));
+    dependents.add(result);
+    var _ = result.whenComplete((_, _) -> dependents.remove(result));
     if (!isValid()) {
       lose();
     }
@@ -215,6 +229,9 @@ public final class Lease implements AutoCloseable {
   }
 
   private synchronized CompletionStage<KvReply> enqueue(KvRequest.Write write) {
+    if (write instanceof KvRequest.Leave leave) {
+      held.remove(leave.lock());
+    }
     SessionStamp stamp = new SessionStamp(session, sequence++);
     lastWrite = lastWrite.thenCompose(_ -> untilAnswered(write, stamp, false));
     return lastWrite;

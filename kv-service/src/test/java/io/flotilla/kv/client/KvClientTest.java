@@ -75,6 +75,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** The client connects over Artery to a real group with one replica, which writes to disk. */
@@ -261,6 +263,48 @@ class KvClientTest {
     assertThat(waiter).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(CoordinationException.class);
     assertThat(releases).allSatisfy(release -> assertThat(release).succeedsWithin(PATIENCE));
     assertThat(closed.complete(null)).as("the callback has blocked until now").isTrue();
+  }
+
+  @Test
+  void closeKeepsAHeldLockThatItsLeaseAsksForAgain() {
+    CoordinationClient own = connect();
+    Lease lease = own.lease("{again}", TTL).join();
+    own.lock("{again}held", lease).join();
+    own.lock("{again}released", lease).join().close();
+    HeldLock other = client.lock("{again}released", client.lease("{again}", TTL).join()).join();
+    var _ = own.lock("{again}released", lease);
+    own.lock("{again}held", lease).join();
+    for (int i = 0; i < 20; i++) { // They are sent one after another, so the last ones stay pending.
+      var _ = own.lock("{again}held", lease);
+    }
+
+    own.close();
+
+    other.close();
+    assertThat(isFree("{again}held")).isFalse();
+    assertThat(isFree("{again}released")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"loss", "waiter"})
+  void aRevocationIsSentAlthoughItsCallbackClosesTheClient(String trigger) {
+    String tag = "{" + trigger + "}";
+    HeldLock first = client.lock(tag + "wanted", client.lease(tag, TTL).join()).join();
+    CoordinationClient own = connect();
+    Lease lease = own.lease(tag, TTL).join();
+    CompletionStage<?> waiter = own.lock(tag + "wanted", lease);
+    own.lock(tag + "held", lease).join();
+    CompletionStage<Boolean> wasFreeInCallback = (trigger.equals("loss") ? lease.lost() : waiter).handle((_, _) -> {
+      try (own) {
+        return isFree(tag + "held");
+      }
+    });
+
+    lease.close();
+
+    first.close();
+    assertThat(wasFreeInCallback).succeedsWithin(PATIENCE).isEqualTo(false);
+    assertThat(List.of(tag + "wanted", tag + "held")).allMatch(KvClientTest::isFree);
   }
 
   @Test
