@@ -306,12 +306,12 @@ public final class Endpoints {
 
     /** Empty after a failure that is worth another attempt. */
     Optional<Answer> tryAt(URI node, HttpURLConnection connection) throws IOException {
-      prepare(connection, node, request);
+      prepare(connection, tokens.tokenFor(node), request);
       if (!maybeConnect(node, connection)) {
         return Optional.empty();
       }
       try {
-        return onAnswer(exchange(connection, request, reader));
+        return onAnswer(afterRedirects(node, exchange(connection, request, reader)));
       } catch (IOException e) {
         lost = Optional.of(new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e));
         if (request.isChange()) {
@@ -322,6 +322,25 @@ public final class Endpoints {
         }
         return Optional.empty();
       }
+    }
+
+    /** The token is dropped at the first redirect to another server. */
+    private Answer afterRedirects(URI node, Answer firstAnswer) throws IOException {
+      Answer answer = firstAnswer;
+      URI url = node.resolve(request.path());
+      boolean sendsToken = true;
+      for (int hop = 0; hop < Redirects.MAX_HOPS && !request.isChange(); hop++) {
+        Optional<URI> target = Redirects.target(url, answer);
+        if (target.isEmpty()) {
+          break;
+        }
+        url = target.get();
+        sendsToken &= Redirects.isSameServer(node, url);
+        HttpURLConnection connection = new NodeAddresses(url, trusted).open(Optional.empty(), request.path());
+        prepare(connection, sendsToken ? tokens.tokenFor(node) : Optional.empty(), request);
+        answer = exchange(connection, request, reader);
+      }
+      return answer;
     }
 
     private boolean maybeConnect(URI node, HttpURLConnection connection) {
@@ -341,7 +360,7 @@ public final class Endpoints {
     private Optional<Answer> onAnswer(Answer answer) throws IOException {
       boolean isFromProxy = Outcomes.isFromProxy(answer);
       if (isFromProxy && (request.isChange() || answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR)) {
-        throw new IOException("status %d, not from Flotilla but probably from a proxy".formatted(answer.status()));
+        throw new IOException(Redirects.describe(answer) + ", not from Flotilla but probably from a proxy");
       }
       if (isFromProxy || answer.status() == SERVICE_UNAVAILABLE) {
         unavailable = Optional.of(answer);
@@ -388,12 +407,12 @@ public final class Endpoints {
     return attempt < nodes.size() * ROUNDS && System.nanoTime() - deadline < 0;
   }
 
-  private void prepare(HttpURLConnection connection, URI node, Request request) throws IOException {
+  private void prepare(HttpURLConnection connection, Optional<String> token, Request request) throws IOException {
     connection.setInstanceFollowRedirects(false); // Otherwise a proxy's login page could pass for a value.
     connection.setRequestProperty("Flotilla-Path-Checksum", Long.toString(request.pathChecksum()));
     connection.setConnectTimeout((int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
     connection.setReadTimeout((int) timeout.toMillis());
-    tokens.tokenFor(node).ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
+    token.ifPresent(secret -> connection.setRequestProperty("Authorization", "Bearer " + secret));
     connection.setRequestMethod(request.method());
     request.headers().forEach(connection::setRequestProperty);
     if (request.isChange()) {
