@@ -38,6 +38,10 @@ final class Admission {
     boolean _ = hasRoom ? full.remove(member) : full.add(member);
   }
 
+  boolean wasFull(PeerId member) {
+    return full.contains(member);
+  }
+
   /** Whether this leader's disk is full, or a follower's was when it last answered. Only this method is thread-safe. */
   boolean knowsFullDisk(Role.Leader leader) {
     return !replica.hasRoom().getAsBoolean() || (!full.isEmpty() && leader.followers().keySet().stream().anyMatch(full::contains));

@@ -86,9 +86,12 @@ final class JournalIndex {
     return byFirstIndex.isEmpty() ? Long.MAX_VALUE : byFirstIndex.firstEntry().getValue().firstSequenceNr;
   }
 
-  /** Forgets the events that have only entries before this index. */
-  void forgetBefore(long index) {
-    byFirstIndex.headMap(index).values().removeIf(section -> section.lastIndex < index);
+  /** Forgets about this many bytes of the oldest events, but only events whose entries are all before this index. */
+  void forgetBefore(long index, long bytes) {
+    long leftBytes = Math.min(bytes, bytesUpTo(index - 1));
+    while (leftBytes > 0) {
+      leftBytes -= byFirstIndex.pollFirstEntry().getValue().bytes;
+    }
   }
 
   /** The index of the first entry in the journal, or {@link Long#MAX_VALUE} if no entry is known. */

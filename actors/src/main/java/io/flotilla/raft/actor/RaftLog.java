@@ -68,7 +68,8 @@ final class RaftLog extends AbstractPersistentActor {
    *
    * @param snapshotSequenceNr the oldest snapshot that is being sent
    * @param logAfter the followers need the entries after this index
-   * @param retainedFrom the entries before this index are deleted even if {@code retain-log-size} would keep them
+   * @param retainedFrom the entries before this index are deleted even if {@code retain-log-size} would keep them,
+   *     except for a short tail
    */
   record Needed(long snapshotSequenceNr, long logAfter, long retainedFrom) {
     static final Needed NOTHING = new Needed(Long.MAX_VALUE, Long.MAX_VALUE, 0);
@@ -91,8 +92,13 @@ final class RaftLog extends AbstractPersistentActor {
 
   record Persisted(long upToWriteNumber) implements Reply {}
 
-  /** {@code storedIndex}: the disk still has the term of this entry, and all entries after it. */
-  record SnapshotSaved(SavedSnapshot snapshot, long storedIndex) implements Reply {}
+  /**
+   * The snapshot is durable.
+   *
+   * @param storedIndex the disk still has the term of this entry, and all entries after it
+   * @param surplusBytes how much of the covered log could be reclaimed if no follower needed it
+   */
+  record SnapshotSaved(SavedSnapshot snapshot, long storedIndex, long surplusBytes) implements Reply {}
 
   /** Not fatal: the log only stays longer than necessary. */
   record SnapshotNotSaved(long lastIncludedIndex, Throwable cause) implements Reply {}
@@ -118,8 +124,9 @@ final class RaftLog extends AbstractPersistentActor {
       return hasFiles && needed.logAfter() < lastIncludedIndex;
     }
 
-    Reply reply(long sequenceNr, long storedIndex) {
-      return isInstalled ? new SnapshotInstalled(snapshot(sequenceNr)) : new SnapshotSaved(snapshot(sequenceNr), storedIndex);
+    Reply reply(long sequenceNr, long storedIndex, long surplusBytes) {
+      return isInstalled ? new SnapshotInstalled(snapshot(sequenceNr))
+          : new SnapshotSaved(snapshot(sequenceNr), storedIndex, surplusBytes);
     }
   }
 
@@ -345,7 +352,7 @@ final class RaftLog extends AbstractPersistentActor {
       if (!isSavedLogNeeded(saved)) {
         savedLog = EntryLog.empty(saved.lastIncludedIndex(), saved.lastIncludedTerm(), saved.membership(), 0);
       }
-      peer.tell(saved.reply(sequenceNr, storedIndex()));
+      peer.tell(saved.reply(sequenceNr, storedIndex(), surplusBytes(saved)));
       installWhatWaits();
     });
   }
@@ -378,10 +385,15 @@ final class RaftLog extends AbstractPersistentActor {
    */
   private void deleteWhatIsCovered(Saving saved, long sequenceNr) {
     long keptAfter = saved.needed().logAfter() - (saved.keepsTermForFollower() ? 1 : 0);
-    journalIndex.forgetBefore(saved.needed().retainedFrom());
+    journalIndex.forgetBefore(saved.needed().retainedFrom(), surplusBytes(saved));
     deleteMessages(Math.min(sequenceNr, journalIndex.forget(saved.lastIncludedIndex(), keptAfter) - 1));
     latestSnapshot.ifPresent(former ->
         deleteSnapshots(SnapshotSelectionCriteria.create(Math.min(former.sequenceNr(), saved.needed().snapshotSequenceNr()) - 1, Long.MAX_VALUE)));
+  }
+
+  private long surplusBytes(Saving saved) {
+    long tailBytes = Reclamation.tailBytes(replica.settings(), saved.membership());
+    return Math.max(0, journalIndex.bytesUpTo(saved.lastIncludedIndex() - 1) - tailBytes);
   }
 
   // Old entries for followers that are far behind

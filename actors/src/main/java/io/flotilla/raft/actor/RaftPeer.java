@@ -144,7 +144,7 @@ public final class RaftPeer {
     this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
     this.admission = new Admission(replica, budget);
     this.pushBack = new PushBack(budget);
-    this.snapshots = new SnapshotTransfers(context, timers, replica, log);
+    this.snapshots = new SnapshotTransfers(context, timers, replica, log, admission::wasFull);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
     this.quiescence = new Quiescence(replica, context.getSelf(), admission);
     replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), quiescence));

@@ -2,6 +2,7 @@ package io.flotilla.raft.actor;
 
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.Membership;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.machine.Spilling;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Tracks the passes that free a replica's disk space. Each step of a pass is a snapshot that compacts some of the
- * records on disk, and retains neither the log nor the snapshot before it. A state in memory needs one step. Not
+ * records on disk, and drops the snapshot before it and most of the log. A state in memory needs one step. Not
  * thread-safe.
  */
 public final class Reclamation {
@@ -37,8 +38,10 @@ public final class Reclamation {
   /** A snapshot is worth writing if it frees one byte for this many of its own. */
   private static final int WRITTEN_PER_GAINED = 16;
   private static final Duration PAUSE_WITHOUT_ROOM = Duration.ofSeconds(15);
+  private static final int RETAINED_PER_TAIL = 256;
 
   private final ReplicaSpec replica;
+  private final ReclaimBackoff backoff;
   /** The last applied entry when the latest finished pass began. */
   private long reclaimedIndex;
   /** The same for the pass in progress; 0 if there is none. */
@@ -48,6 +51,10 @@ public final class Reclamation {
   /** The index and the size of the latest step's snapshot. */
   private long stepIndex;
   private long stepBytes;
+  /** The log that the latest step has kept for followers that were behind. */
+  private long keptBytes;
+  /** The last applied entry when the replica last asked for another. */
+  private long askedIndex = -1;
   private boolean isInStep;
   /** Set by the snapshot's thread. */
   private volatile CompactionStep compaction = CompactionStep.FINISHED;
@@ -55,14 +62,30 @@ public final class Reclamation {
 
   Reclamation(ReplicaSpec replica) {
     this.replica = replica;
+    this.backoff = new ReclaimBackoff(replica.clock());
+  }
+
+  /** How much log each step keeps. Any replica may become the leader of one that has missed the latest deletions. */
+  static long tailBytes(RaftGroupSettings settings, Membership membership) {
+    return membership.members().size() > 1 ? settings.retainLogBytes() / RETAINED_PER_TAIL : 0;
+  }
+
+  /** Only automatic work on a disk that stays full backs off. */
+  void onRequest(Reclaim request) {
+    if (request.upToIndex().isPresent() || replica.hasRoom().getAsBoolean()) {
+      backoff.reset();
+    }
   }
 
   /** {@code logBytes}: the log since the latest snapshot. {@code snapshotBytes}: the next one, without its files. */
-  boolean isNeeded(Reclaim request, RaftState state, Spilling.Usage records, long logBytes, long snapshotBytes) {
+  boolean isNeeded(Reclaim request, RaftState state, Spilling.Usage records, long logBytes, long snapshotBytes,
+      long awaitedMatchIndex) {
+    long releasedBytes = awaitedMatchIndex >= stepIndex ? keptBytes : 0;
     if (request.upToIndex().isPresent()) {
-      return reclaimedIndex < request.upToIndex().getAsLong();
+      long upToIndex = request.upToIndex().getAsLong();
+      return reclaimedIndex < upToIndex || (releasedBytes > 0 && stepIndex <= upToIndex);
     }
-    long gainBytes = stepBytes + logBytes - snapshotBytes;
+    long gainBytes = stepBytes + logBytes + releasedBytes - snapshotBytes;
     boolean isWorthwhile = hasLeftGarbage || hasChangedSinceStep(state, records)
         || gainBytes >= Math.max(MIN_GAIN_BYTES, snapshotBytes / WRITTEN_PER_GAINED);
     return passIndex > 0 || (isWorthwhile && !replica.hasRoom().getAsBoolean());
@@ -76,6 +99,17 @@ public final class Reclamation {
   /** Whether the latest pass has just lacked room. */
   boolean isPaused() {
     return pauseEndNanos.isPresent() && replica.clock().nanos() - pauseEndNanos.getAsLong() < 0;
+  }
+
+  boolean isBackingOff() {
+    return backoff.isPaused();
+  }
+
+  void onEntryNeeded(RaftState state) {
+    if (askedIndex == state.lastApplied()) {
+      backoff.pause();
+    }
+    askedIndex = state.lastApplied();
   }
 
   boolean isInStep() {
@@ -100,9 +134,13 @@ public final class Reclamation {
         : content;
   }
 
-  void onSaved(long lastIncludedIndex) {
+  void onSaved(long lastIncludedIndex, long surplusBytes) {
     isInStep = false;
     stepIndex = lastIncludedIndex;
+    keptBytes = surplusBytes;
+    if (compaction != CompactionStep.UNFINISHED) {
+      backoff.pause();
+    }
     switch (compaction) {
       case UNFINISHED -> { }
       case FINISHED -> {

@@ -94,6 +94,7 @@ final class SnapshotCycle {
   }
 
   Behavior<RaftPeer.Command> onReclaim(RaftState state, Reclamation.Reclaim request, long stateSizeBytes) {
+    reclamation.onRequest(request);
     request.replyTo().tell(maybeBeginStep(state, request, stateSizeBytes));
     return Behaviors.same();
   }
@@ -101,11 +102,15 @@ final class SnapshotCycle {
   private Status maybeBeginStep(RaftState state, Reclamation.Reclaim request, long stateSizeBytes) {
     long snapshotBytes = rewrittenBytes(stateSizeBytes);
     if (replica.settings().snapshotAfterEntries() == 0
-        || !reclamation.isNeeded(request, state, budget.records(), bytesSinceSnapshot, snapshotBytes)) {
+        || !reclamation.isNeeded(request, state, budget.records(), bytesSinceSnapshot, snapshotBytes,
+            transfers.awaitedMatchIndex(state))) {
       return Status.DONE;
     }
     if (reclamation.isPaused() || scheduler.isTimerActive(Retry.INSTANCE)) {
       return Status.NO_ROOM;
+    }
+    if (reclamation.isBackingOff()) {
+      return Status.DONE;
     }
     if (underWay || isInstalling(state) || transfers.isSending(state)) { // On a full disk, a step would end the transfer.
       return Status.WORKING;
@@ -114,6 +119,7 @@ final class SnapshotCycle {
       return Status.NO_ROOM;
     }
     if (state.lastApplied() <= state.snapshotIndex() || state.lastApplied() < request.upToIndex().orElse(0)) {
+      reclamation.onEntryNeeded(state);
       return Status.NEEDS_ENTRY;
     }
     reclamation.beginStep(state, budget.records(), snapshotBytes);
@@ -163,7 +169,7 @@ final class SnapshotCycle {
     failedSpills = 0;
     transfers.onSaved(state, snapshot);
     if (reclamation.isInStep()) {
-      reclamation.onSaved(snapshot.lastIncludedIndex());
+      reclamation.onSaved(snapshot.lastIncludedIndex(), saved.surplusBytes());
       transfers.deleteFormer(state);
     }
     if (snapshot.hasFiles()) { // The frozen trees are gone.

@@ -56,11 +56,14 @@ final class SnapshotTransfers {
   private static final Duration TIDY_DELAY = Duration.ofSeconds(5);
   /** A transfer with files can take hours. So a short pause of the follower must not make it begin again. */
   private static final Duration PATIENCE_WITH_FILES = Duration.ofMinutes(1);
+  /** A full follower has no room for a snapshot. But one that never returns must not keep its leader full. */
+  private static final Duration PATIENCE_WITH_FULL_DISK = Duration.ofMinutes(5);
 
   private final ActorContext<RaftPeer.Command> context;
   private final TimerScheduler<RaftPeer.Command> timers;
   private final ReplicaSpec replica;
   private final ActorRef<RaftLog.Command> log;
+  private final Predicate<PeerId> wasFull;
   private final BundleSpool spool;
   private final Executor blocking;
   private final Set<PeerId> reading = new HashSet<>();
@@ -73,11 +76,12 @@ final class SnapshotTransfers {
   private boolean hasSpooledFiles;
 
   SnapshotTransfers(ActorContext<RaftPeer.Command> context, TimerScheduler<RaftPeer.Command> timers, ReplicaSpec replica,
-      ActorRef<RaftLog.Command> log) {
+      ActorRef<RaftLog.Command> log, Predicate<PeerId> wasFull) {
     this.context = context;
     this.timers = timers;
     this.replica = replica;
     this.log = log;
+    this.wasFull = wasFull;
     this.spool = new BundleSpool(replica.spool(), replica.databases());
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
   }
@@ -153,11 +157,17 @@ final class SnapshotTransfers {
     return new RaftLog.Needed(saved.isEmpty() ? Long.MAX_VALUE : saved.firstEntry().getValue().sequenceNr(), logAfter, 0);
   }
 
-  /** The same for a snapshot at this index that retains no log for followers that are away. */
+  /** The same for a snapshot at this index that reclaims the retained log. */
   RaftLog.Needed neededAtLeast(RaftState state, long index) {
     RaftLog.Needed needed = needed(state);
-    long matchIndex = presentFollowers(state).mapToLong(Progress::matchIndex).reduce(index, Math::min);
+    long matchIndex = Math.min(index, awaitedMatchIndex(state));
     return new RaftLog.Needed(needed.snapshotSequenceNr(), needed.logAfter(), Math.min(matchIndex, needed.logAfter()));
+  }
+
+  /** The lowest match index among the followers for which even a full leader keeps its log. */
+  long awaitedMatchIndex(RaftState state) {
+    return Stream.concat(presentFollowers(state), followersHeardWithin(state, PATIENCE_WITH_FULL_DISK, wasFull))
+        .mapToLong(Progress::matchIndex).min().orElse(Long.MAX_VALUE);
   }
 
   boolean isSending(RaftState state) {
@@ -165,9 +175,14 @@ final class SnapshotTransfers {
   }
 
   private Stream<Progress> presentFollowers(RaftState state) {
-    long oldestNanos = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
+    return followersHeardWithin(state, state.settings().electionTimeoutMax(), _ -> true);
+  }
+
+  private Stream<Progress> followersHeardWithin(RaftState state, Duration time, Predicate<PeerId> isWanted) {
+    long oldestNanos = replica.clock().nanos() - time.toNanos();
     return state.role() instanceof Role.Leader leader
-        ? leader.followers().values().stream().filter(progress -> progress.lastHeardNanos() >= oldestNanos)
+        ? leader.followers().keySet().stream().filter(isWanted).map(peer -> leader.followers().get(peer))
+            .filter(progress -> progress.lastHeardNanos() >= oldestNanos)
         : Stream.empty();
   }
 

@@ -41,7 +41,7 @@ class SnapshotTransfersTest {
         InMemoryJournal.archive(), InMemorySnapshotStore.archive(), TemporarySpool.create(), RaftClock.system(), new SplittableRandom(1));
     RaftState follower = RaftState.restored(replica.self(), settings.raft(), 1, Optional.empty(), EntryLog.empty(Membership.NONE));
     TEST_KIT.spawn(Behaviors.<RaftPeer.Command>setup(context -> Behaviors.withTimers(timers -> {
-      SnapshotTransfers transfers = new SnapshotTransfers(context, timers, replica, log.getRef());
+      SnapshotTransfers transfers = new SnapshotTransfers(context, timers, replica, log.getRef(), _ -> false);
       for (SavedSnapshot snapshot : snapshots) {
         transfers.onSaved(follower, snapshot);
       }

@@ -6,6 +6,7 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.host.NodeGate;
 import io.flotilla.codec.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class FirstRaise implements Service {
   private enum Look { TOO_EARLY, BELOW_LEVEL, DONE }
 
-  /** About 20 s. The cluster stays at its level if another founder has stopped, or runs an older version. */
-  private static final int MAX_LOOKS = 200;
+  /** The cluster stays at its level if another founder has stopped, or runs an older version. */
+  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final NodeContext node;
   private final NodeGate gate;
@@ -36,7 +37,7 @@ final class FirstRaise implements Service {
 
   /** Spawns an actor that ends with the wait. */
   void start() {
-    node.spawn(waiting(MAX_LOOKS), "first-raise").tell(Look.TOO_EARLY);
+    node.spawn(waiting(node.time().nanos()), "first-raise").tell(Look.TOO_EARLY);
   }
 
   @Override
@@ -46,15 +47,17 @@ final class FirstRaise implements Service {
         : List.of();
   }
 
-  private Behavior<Look> waiting(int looksLeft) {
+  /** The limit counts from the last look that was too early. */
+  private Behavior<Look> waiting(long sinceNanos) {
     return Behaviors.receive((context, last) -> {
-      if (last == Look.DONE || looksLeft == 0) {
+      long nowNanos = node.time().nanos();
+      if (last == Look.DONE || (last == Look.BELOW_LEVEL && nowNanos - sinceNanos >= LIMIT.toNanos())) {
         isWaiting = false;
         return Behaviors.stopped();
       }
       context.pipeToSelf(node.time().after(ClientTime.RETRY_PAUSE).thenCompose(_ -> look()),
           (look, failure) -> failure == null ? look : Look.BELOW_LEVEL);
-      return waiting(last == Look.TOO_EARLY ? looksLeft : looksLeft - 1);
+      return waiting(last == Look.TOO_EARLY ? nowNanos : sinceNanos);
     });
   }
 

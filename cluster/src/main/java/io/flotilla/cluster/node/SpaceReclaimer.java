@@ -9,6 +9,7 @@ import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.DiskSpace;
 import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReclaimBackoff;
 import io.flotilla.raft.actor.Reclamation.Reclaim;
 import io.flotilla.raft.actor.Reclamation.Status;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -43,6 +44,8 @@ public final class SpaceReclaimer {
   private final NodeContext node;
   private final DiskSpace disk;
   private final LevelClient levels;
+  /** Only for the rounds, which never overlap. */
+  private final ReclaimBackoff journalBackoff;
   /** The operators' requests in progress, by their groups. */
   private final Map<List<String>, CompletableFuture<AdminReply>> running = new HashMap<>();
   /** Its result is whether a pass is unfinished. */
@@ -52,6 +55,7 @@ public final class SpaceReclaimer {
     this.node = node;
     this.disk = disk;
     this.levels = new LevelClient(node.groups());
+    this.journalBackoff = new ReclaimBackoff(node.time().clock());
   }
 
   /** The node's own. Empty in the simulation. */
@@ -77,8 +81,22 @@ public final class SpaceReclaimer {
   /** Each replica takes one step in a round. Otherwise a large one would delay the others for hours. */
   private CompletionStage<Boolean> runRound() {
     return Asks.gather(localGroups(_ -> true).stream().map(groupId -> step(groupId, OptionalLong.empty())))
-        .thenCompose(replicas -> stepOfJournal().thenApply(journal -> journal == CompactionStep.UNFINISHED
+        .thenCompose(replicas -> pacedStepOfJournal().thenApply(journal -> journal == CompactionStep.UNFINISHED
             || replicas.contains(Status.WORKING) || replicas.contains(Status.NEEDS_ENTRY)));
+  }
+
+  private CompletionStage<CompactionStep> pacedStepOfJournal() {
+    if (journalBackoff.isPaused()) {
+      return completedFuture(CompactionStep.LACKED_ROOM);
+    }
+    return stepOfJournal().thenApply(step -> {
+      switch (step) {
+        case FINISHED -> journalBackoff.reset();
+        case LACKED_ROOM -> journalBackoff.pause();
+        case UNFINISHED -> { }
+      }
+      return step;
+    });
   }
 
   /**

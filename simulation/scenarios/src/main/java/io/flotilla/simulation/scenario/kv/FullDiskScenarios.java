@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Disks of a store become full, and later have space again. The nodes must recover without help. */
 public final class FullDiskScenarios {
@@ -30,12 +31,13 @@ public final class FullDiskScenarios {
   private FullDiskScenarios() {}
 
   public static List<Scenario> all() {
-    return List.of(
+    Stream<Scenario> own = Stream.of(
         KvStory.of("FD1", "OneDiskFull", 3, LinkConditions.RELIABLE, FullDiskScenarios::oneDiskFull),
         KvStory.of("FD2", "MostDisksShort", 3, LinkConditions.RELIABLE, FullDiskScenarios::mostDisksShort),
         KvStory.of("FD3", "OneShortAndOneAway", 3, LinkConditions.RELIABLE, FullDiskScenarios::oneShortAndOneAway),
         KvStory.of("FD4", "AllDisksFull", 3, LinkConditions.RELIABLE, FullDiskScenarios::allDisksFull),
         KvStory.of("FD5", "ReclaimedLogs", group -> group.peers(3).config(LONG_LOG), FullDiskScenarios::reclaimedLogs));
+    return Stream.concat(own, ReclaimScenarios.all().stream()).toList();
   }
 
   /** The disk of one node becomes short of space, then full. Every write is still applied, and the node catches up afterwards. */
