@@ -20,6 +20,7 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -128,7 +129,7 @@ class ProxyTest {
   @Test
   void theSampleDoesNotRepeatAWriteWhoseNodeHangsUp() throws IOException {
     AtomicInteger copies = new AtomicInteger();
-    HttpServer dying = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+    HttpServer dying = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
       copies.incrementAndGet();
       exchange.close();
     });
