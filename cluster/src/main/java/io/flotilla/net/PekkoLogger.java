@@ -6,6 +6,8 @@ import io.flotilla.persistence.kryo.MessageRefusal;
 import java.util.regex.Pattern;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.slf4j.Slf4jLogger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
@@ -28,6 +30,12 @@ public final class PekkoLogger extends Slf4jLogger {
       "\\[?[Oo]utbound [a-z ]+ to \\[.*(StreamTcpException(?!.*UnknownHost)|HandshakeTimeoutException)");
   /** Pekko's advice about remote watching, which the cluster client does not use. */
   private static final String NO_CLUSTER = "Pekko Cluster not in use";
+
+  /** Keeps Pekko's name for this actor's own lines, so that the level of {@code org.apache.pekko} applies to them. */
+  @Override
+  public Logger log() {
+    return LoggerFactory.getLogger(Slf4jLogger.class);
+  }
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
