@@ -31,6 +31,8 @@ public final class Reclamation {
     /** The replica must first apply another entry, because two snapshots cannot have the same index. */
     NEEDS_ENTRY,
     NO_ROOM,
+    /** The setting {@code snapshot-after-entries} is 0, so the replica keeps its whole log. */
+    SNAPSHOTS_OFF,
     NOT_RUNNING
   }
 

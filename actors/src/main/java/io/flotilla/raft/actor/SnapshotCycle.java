@@ -100,10 +100,12 @@ final class SnapshotCycle {
   }
 
   private Status maybeBeginStep(RaftState state, Reclamation.Reclaim request, long stateSizeBytes) {
+    if (replica.settings().snapshotAfterEntries() == 0) {
+      return Status.SNAPSHOTS_OFF;
+    }
     long snapshotBytes = rewrittenBytes(stateSizeBytes);
-    if (replica.settings().snapshotAfterEntries() == 0
-        || !reclamation.isNeeded(request, state, budget.records(), bytesSinceSnapshot, snapshotBytes,
-            transfers.awaitedMatchIndex(state))) {
+    if (!reclamation.isNeeded(request, state, budget.records(), bytesSinceSnapshot, snapshotBytes,
+        transfers.awaitedMatchIndex(state))) {
       return Status.DONE;
     }
     if (reclamation.isPaused() || scheduler.isTimerActive(Retry.INSTANCE)) {

@@ -216,6 +216,14 @@ class ReplicaSupervisorTest {
   }
 
   @Test
+  void aReplicaWithoutSnapshotsRefusesToReclaim() {
+    TestCluster cluster = cluster("flotilla.raft.snapshot-after-entries = 0").start("n1");
+    cluster.write("a");
+
+    assertThat(cluster.reclaim(N1, OptionalLong.of(1), Long.MAX_VALUE)).isEqualTo(Reclamation.Status.SNAPSHOTS_OFF);
+  }
+
+  @Test
   void aFollowerThatWasStoppedCatchesUpFromTheLog() {
     TestCluster cluster = cluster().start("n1", "n2", "n3");
     PeerId away = others(cluster.leader()).getFirst();

@@ -130,6 +130,8 @@ public final class SpaceReclaimer {
     return step(groupId, OptionalLong.of(upToIndex)).thenCompose(status -> switch (status) {
       case DONE -> DONE.now();
       case NO_ROOM -> noRoom(groupId);
+      case SNAPSHOTS_OFF -> new AdminReply.Conflict(
+          "%s keeps its whole log, because flotilla.raft.snapshot-after-entries is 0".formatted(node.self().id())).now();
       case NOT_RUNNING -> unavailable(groupId, "does not run");
       case WORKING -> pause().thenCompose(_ -> finishReplica(groupId, upToIndex, node.time().nanos()));
       case NEEDS_ENTRY -> node.time().nanos() - workedNanos > ENTRY_LIMIT.toNanos()
@@ -154,7 +156,7 @@ public final class SpaceReclaimer {
         .thenCompose(status -> switch (status) {
           case NEEDS_ENTRY -> levels.touch(groupId).thenApply(_ -> status);
           case NO_ROOM -> CompletableFuture.runAsync(disk::releaseReserve, blocking()).thenApply(_ -> status);
-          case DONE, WORKING, NOT_RUNNING -> completedFuture(status);
+          case DONE, WORKING, SNAPSHOTS_OFF, NOT_RUNNING -> completedFuture(status);
         });
   }
 

@@ -74,7 +74,7 @@ final class ReclaimScenarios {
         delete(store, "nothing");
       }
     }
-    require(group.logBytes(leader) < keptBytes / 4, LAW, "%s keeps a log that nobody needs", leader);
+    require(group.logBytes(leader) < keptBytes / 4, LAW, "%s keeps a log that no follower needs", leader);
   }
 
   private static void futilePasses(KvSimulation store) {
