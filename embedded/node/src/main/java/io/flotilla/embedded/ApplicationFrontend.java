@@ -14,6 +14,7 @@ import io.flotilla.kv.call.OpenCalls;
 import io.flotilla.kv.client.GuardedClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.coordination.ApplicationThreads;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.node.ServiceFrontend;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -61,8 +62,9 @@ final class ApplicationFrontend implements ServiceFrontend {
     KvClient store = new Store(KvClients.inNode(groups, node.directory(), settings, node.time(), node.newRandom()),
         () -> new AdmittedRegisters(node.admission(),
             ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout())));
-    CoordinationClient client = new CoordinationClient(store, groups, node.directory(), node.time(), node.newRandom(),
-        (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()), callbacks, loader.on(Thread::startVirtualThread));
+    ApplicationThreads threads = new ApplicationThreads(callbacks, loader.on(Thread::startVirtualThread));
+    CoordinationClient client = threads.newClient(store, groups, node.directory(), node.time(), node.newRandom(),
+        (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
     MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
     running.complete(new Running(node, service, client));

@@ -17,6 +17,7 @@ import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.register.ProposerClient;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.coordination.ApplicationThreads;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.net.Hosts;
 import io.flotilla.net.LinkWatch;
@@ -119,8 +120,9 @@ public final class KvClients {
     KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()),
         () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()),
         groups.callbacks());
-    return new CoordinationClient(store, groups, directory, time, new SecureRandom(),
-        (hub, name) -> system.systemActorOf(hub, name, Props.empty()), groups.callbacks(), Thread::startVirtualThread);
+    ApplicationThreads threads = new ApplicationThreads(groups.callbacks(), Thread::startVirtualThread);
+    return threads.newClient(store, groups, directory, time, new SecureRandom(),
+        (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
   }
 
   private static Optional<ClusterId> expectedCluster(Config config) {

@@ -67,8 +67,7 @@ public final class CoordinationClient implements KvClient {
         task -> time.system().dispatchers().lookup(DispatcherSelector.blocking()).execute(task));
   }
 
-  /** An application's client. Its results complete on {@code callbacks}, as those of the store must, and its watches run on {@code listeners}. */
-  public CoordinationClient(KvClient store, GroupClient groups, ClusterDirectory directory, ClientTime time, RandomGenerator random,
+  CoordinationClient(KvClient store, GroupClient groups, ClusterDirectory directory, ClientTime time, RandomGenerator random,
       Watches.Spawner spawner, Executor callbacks, Executor listeners) {
     this.callbacks = callbacks;
     this.listeners = listeners;
