@@ -145,6 +145,16 @@ class FullDiskTest {
   }
 
   @Test
+  void keysThatAreDeletedByTheirPrefix() throws Exception {
+    fill(LARGE, store::put, DISKS_FULL);
+
+    Await.until("no key is left", () -> store.deletePrefix(Numbered.PREFIX) == 0);
+
+    LARGE.half().write(store::put);
+    LARGE.half().delete(store::delete);
+  }
+
+  @Test
   void keysThatWereDeletedBeforeARestart() throws Exception {
     LARGE.write(store::put);
     reclaim();
