@@ -12,6 +12,8 @@ import io.flotilla.node.ListeningPorts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -148,7 +150,12 @@ class GuestTest {
   @Tag("slow")
   @Tag("clients")
   void anInterruptedStartOfAClusterClientLeavesNothing() throws Exception {
-    interruptAt("flotilla-client-scheduler", () -> KvClients.connect(List.of("127.0.0.1:" + port), ConfigFactory.empty()));
+    try (Socket deadContact = new Socket()) {
+      deadContact.bind(new InetSocketAddress("127.0.0.1", 0));
+      List<String> contacts = List.of("127.0.0.1:" + deadContact.getLocalPort());
+
+      interruptAt("flotilla-client-scheduler", () -> KvClients.connect(contacts, ConfigFactory.empty()));
+    }
   }
 
   /** Interrupts a start once it has created a thread with this name. Tries again if the start was faster. */

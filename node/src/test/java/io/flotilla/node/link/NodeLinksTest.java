@@ -23,6 +23,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -44,14 +45,22 @@ import org.slf4j.LoggerFactory;
 /** Real actor systems on loopback. Where the other node must misbehave, a socket plays it. */
 @Timeout(60)
 class NodeLinksTest {
-  /** No system listens on this port, so this address gets a link only if a socket claims it. */
-  private static final String PLAYED = "127.0.0.1:1";
   /** With this, a link is not left because the machine is busy. */
   private static final String PATIENT = "flotilla.raft.election-timeout-min = 10 m\nflotilla.remoting.silence-timeout = 10 m\n";
 
   private final List<AutoCloseable> open = new ArrayList<>();
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private final Logger readerLog = (Logger) LoggerFactory.getLogger(LinkReader.class);
+  /** No system listens on this port, so this address gets a link only if a socket claims it. */
+  private String played;
+
+  @BeforeEach
+  void holdAPort() throws IOException {
+    Socket holder = new Socket();
+    open.add(holder);
+    holder.bind(new InetSocketAddress("127.0.0.1", 0));
+    played = "127.0.0.1:" + holder.getLocalPort();
+  }
 
   @BeforeEach
   void listenToLog() {
@@ -129,34 +138,34 @@ class NodeLinksTest {
   @Test
   void aLinkThatStopsAnsweringIsLeftUntilItAnswersAgain() throws IOException {
     LinkedSystem node = start("");
-    Socket other = connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
-    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+    Socket other = connect(node, new Frame.Hello(CLUSTER, played, node.address));
+    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(played, EAR, replies(1, 0)));
 
-    await(() -> !node.links.maybeSend(PLAYED, EAR, replies(1, 0)) && node.links.isLinked(PLAYED).equals(Optional.of(false)));
+    await(() -> !node.links.maybeSend(played, EAR, replies(1, 0)) && node.links.isLinked(played).equals(Optional.of(false)));
 
-    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(played, EAR, replies(1, 0)));
   }
 
   @Test
   void aLinkIsLeftIfTheOtherNodeSendsButReceivesNothing() throws IOException {
     LinkedSystem node = start(PATIENT);
-    Socket other = connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
-    node.sendByLink(PLAYED, replies(1, 0));
+    Socket other = connect(node, new Frame.Hello(CLUSTER, played, node.address));
+    node.sendByLink(played, replies(1, 0));
 
     assertThat(write(other, (int) Duration.ofMinutes(5).toMillis(), new Frame.Ping())).isTrue();
 
-    await(() -> !node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+    await(() -> !node.links.maybeSend(played, EAR, replies(1, 0)));
     assertThat(write(other, new Frame.Pong())).isTrue();
-    node.sendByLink(PLAYED, replies(1, 0));
+    node.sendByLink(played, replies(1, 0));
   }
 
   @Test
   void aNodeThatDoesNotReadFillsOnlyABoundedQueue() throws IOException {
     LinkedSystem node = start(PATIENT);
-    connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
-    node.sendByLink(PLAYED, replies(0, 0));
+    connect(node, new Frame.Hello(CLUSTER, played, node.address));
+    node.sendByLink(played, replies(0, 0));
 
-    long takenMiB = IntStream.range(0, 200).filter(_ -> node.links.maybeSend(PLAYED, EAR, replies(0, 1 << 20))).count();
+    long takenMiB = IntStream.range(0, 200).filter(_ -> node.links.maybeSend(played, EAR, replies(0, 1 << 20))).count();
 
     assertThat(takenMiB).as("the queue, one write and the kernel's buffers").isBetween(3L, 40L);
   }
@@ -164,11 +173,11 @@ class NodeLinksTest {
   @Test
   void anythingUnexpectedClosesTheLinkWithOneLineInTheLog() throws IOException {
     LinkedSystem node = start(PATIENT);
-    Frame hello = new Frame.Hello(CLUSTER, PLAYED, node.address);
+    Frame hello = new Frame.Hello(CLUSTER, played, node.address);
     byte[] unstamped = KryoSerializer.of(node.system).toBinary(replies(1, 0));
 
-    assertRefused(connect(node, new Frame.Hello(5, PLAYED, node.address)), "belongs to cluster 0000000000000005");
-    assertRefused(connect(node, new Frame.Hello(CLUSTER, PLAYED, "other\u001b:1")), "to other\\u001b:1, but this node is");
+    assertRefused(connect(node, new Frame.Hello(5, played, node.address)), "belongs to cluster 0000000000000005");
+    assertRefused(connect(node, new Frame.Hello(CLUSTER, played, "other\u001b:1")), "to other\\u001b:1, but this node is");
     assertRefused(connect(node, new Frame.Ping()), "the first frame must be a hello");
     assertRefused(connect(node, hello, hello), "only the first frame may be a hello");
     assertRefused(connect(node, hello, new Frame.Message(EAR, ByteBuffer.wrap(unstamped))), "another stamp");
@@ -188,7 +197,7 @@ class NodeLinksTest {
     a.sendByLink(b.address, replies(1, 1 << 20));
     assertThat(idOf(b.received.take())).isEqualTo(1);
 
-    Frame hello = new Frame.Hello(CLUSTER, PLAYED, b.address);
+    Frame hello = new Frame.Hello(CLUSTER, played, b.address);
     assertRefused(connect(b, hello), "does not use TLS");
     Logger refusals = (Logger) LoggerFactory.getLogger(Refusals.class); // Other tests use it at the same time.
     refusals.setLevel(Level.WARN);
@@ -201,7 +210,7 @@ class NodeLinksTest {
       assertThat(lines()).filteredOn(line -> line.contains("CN=carol")).singleElement().asString()
           .contains("at 127.0.0.1", "is not a node");
     }
-    assertThat(b.links.maybeSend(PLAYED, EAR, replies(1, 0))).isFalse();
+    assertThat(b.links.maybeSend(played, EAR, replies(1, 0))).isFalse();
   }
 
   private static String tls(TlsSettings files) {
