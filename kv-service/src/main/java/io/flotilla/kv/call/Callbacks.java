@@ -9,6 +9,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Runs an application's callbacks one after another, in a <em>turn</em> that lasts until none is left. If a callback
@@ -17,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Callbacks implements Executor {
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(10);
-  private static final long FLUSH_NANOS = Duration.ofMillis(1).toNanos();
+  private static final long FLUSH_NANOS = Duration.ofMillis(10).toNanos();
   /** A single look could hit a short wait for a lock. */
   private static final int MAX_LOOKS_ASLEEP = 2;
   /** For a thread that computes or reads a socket. Looks are counted, so that a pause of the whole JVM has no effect. */
@@ -29,6 +30,7 @@ public final class Callbacks implements Executor {
   private final Runnable flush;
   private final Duration lookInterval;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private int holds;
   private boolean hasTurn;
   private boolean isWatching;
   /** Null unless a turn has begun to run. */
@@ -59,10 +61,30 @@ public final class Callbacks implements Executor {
   @Override
   public synchronized void execute(Runnable callback) {
     waiting.add(callback);
-    if (!hasTurn) {
-      threads.execute(this::runTurn);
-      hasTurn = true;
+    maybeStartTurn();
+  }
+
+  /** No turn begins during this work, which must be brief. So all callbacks that it causes share one turn. */
+  public <T> T together(Supplier<T> work) {
+    changeHolds(1);
+    try {
+      return work.get();
+    } finally {
+      changeHolds(-1);
     }
+  }
+
+  private synchronized void changeHolds(int change) {
+    holds += change;
+    maybeStartTurn();
+  }
+
+  private void maybeStartTurn() {
+    if (hasTurn || holds > 0 || waiting.isEmpty()) {
+      return;
+    }
+    threads.execute(this::runTurn);
+    hasTurn = true;
     if (!isWatching) {
       threads.execute(this::watch);
       isWatching = true;

@@ -103,7 +103,7 @@ public final class KvClients {
     Config systemConfig = systemConfig(withDefaults);
     ClientGate gate = new ClientGate(expectedCluster(withDefaults));
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
-    ActorSystem<GroupRouter.Command> system = ActorSystem.create(Behaviors.setup(context -> {
+    CallbackBatches groups = new CallbackBatches(Behaviors.setup(context -> {
       KryoSerializer.install(context.getSystem(), gate);
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
       ActorRef<GroupRouter.Command> router = context.getSelf();
@@ -115,7 +115,7 @@ public final class KvClients {
       // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.
       return GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors);
     }), CLIENT_SYSTEM, systemConfig);
-    CallbackBatches groups = new CallbackBatches(system);
+    ActorSystem<GroupRouter.Command> system = groups.system();
     ClientTime time = new ClientTime(system, RaftClock.system());
     KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()),
         () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()),

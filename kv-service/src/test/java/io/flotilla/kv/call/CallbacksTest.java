@@ -22,6 +22,16 @@ class CallbacksTest {
     assertThat(CompletableFuture.runAsync(flushed::join, callbacks)).succeedsWithin(PATIENCE);
   }
 
+  @Test
+  void callbacksThatAreQueuedTogetherBeginOnlyAfterTheLast() {
+    CompletableFuture<Void> last = callbacks.together(() -> {
+      assertThat(CompletableFuture.runAsync(() -> { }, callbacks)).failsWithin(Duration.ofMillis(50));
+      return CompletableFuture.runAsync(() -> { }, callbacks);
+    });
+
+    assertThat(last).succeedsWithin(PATIENCE);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"RUNNABLE", "WAITING"})
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
