@@ -62,7 +62,7 @@ public sealed interface Effect {
    * The role, the term or the known leader changed. A replica that no longer leads cannot know what becomes of the proposals that it accepted
    * but did not commit.
    */
-  record RoleChanged(Role role, long term, Optional<PeerId> leaderId) implements Effect {}
+  record RoleChanged(Role role, long term, Optional<PeerId> leaderId, RoleReason reason) implements Effect {}
 
   /**
    * Store the chunk at its offset, then report {@link Input.SnapshotChunkStored}. A chunk at offset 0 starts a new snapshot. Store the chunks in

@@ -1,6 +1,5 @@
 package io.flotilla.raft;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,10 +18,10 @@ final class Elections {
       case Role.Leader _ -> Step.to(state);
       case Role.Follower follower when !mayCampaign(state) || follower.installing() ->
         Transfers.abandoned(state).and(RoleChanges.electionTimer(state));
-      case Role.Follower follower when isReceivingWhatItLacks(state, follower) ->
+      case Role.Follower follower when state.isStalled() || isReceivingWhatItLacks(state, follower) ->
         Transfers.abandoned(state).and(RoleChanges.electionTimer(state));
-      case Role.Follower follower when heardLately(state, follower, nowNanos) ->
-        Step.to(state, remainingTime(state, nowNanos - follower.heardLeaderNanos().orElseThrow()));
+      case Role.Follower follower when Contacts.isLeaderAlive(state, nowNanos) ->
+        Step.to(state, Contacts.remainingTime(state, follower, nowNanos));
       case Role.Follower _, Role.PreCandidate _, Role.Candidate _ -> RoleChanges.becomePreCandidate(state);
     };
   }
@@ -52,19 +51,12 @@ final class Elections {
     return state.log().membershipsFrom(state.commitIndex()).stream().anyMatch(membership -> membership.isVoter(state.self()));
   }
 
-  private static Effect.SetTimer remainingTime(RaftState state, long elapsedNanos) {
-    Duration elapsed = Duration.ofNanos(elapsedNanos);
-    return new Effect.SetTimer(Timer.ELECTION, state.settings().electionTimeoutMin().minus(elapsed),
-        state.settings().electionTimeoutMax().minus(elapsed));
-  }
-
   /** A leader steps down if a majority no longer answers it (thesis §6.2). Otherwise its clients would wait in vain. */
   static Step onCheckQuorum(RaftState state, long nowNanos) {
-    if (!(state.role() instanceof Role.Leader leader)) {
+    if (!(state.role() instanceof Role.Leader)) {
       return Step.to(state);
     }
-    long oldest = nowNanos - state.settings().electionTimeoutMax().toNanos();
-    boolean heard = state.hasQuorum(peer -> peer.equals(state.self()) || leader.followers().get(peer).lastHeardNanos() >= oldest);
+    boolean heard = Contacts.isQuorumAlive(state, _ -> true, nowNanos);
     return heard
         ? Step.to(state, RoleChanges.checkQuorumTimer(state))
         : RoleChanges.becomeFollower(state, state.currentTerm(), Optional.empty());
@@ -82,8 +74,8 @@ final class Elections {
   static Step onPreVote(RaftState state, RaftMessage.PreVote preVote, long nowNanos) {
     boolean outranked = outranks(preVote, state);
     boolean insists = !outranked && state.role() instanceof Role.PreCandidate asking && asking.insists();
-    boolean granted = preVote.term() > state.currentTerm() && !hasLeader(state, nowNanos) && !insists
-        && isUpToDate(state, preVote.lastLogTerm(), preVote.lastLogIndex());
+    boolean granted = preVote.term() > state.currentTerm() && !Contacts.isLeaderAlive(state, nowNanos) && !insists
+        && isUpToDate(state, preVote.lastLogTerm(), preVote.lastLogIndex()) && !state.isStalled();
     boolean givesWay = granted && outranked && state.role() instanceof Role.PreCandidate;
     RaftMessage answer = granted
         ? new RaftMessage.PreVoteGranted(preVote.term(), state.self())
@@ -126,13 +118,13 @@ final class Elections {
    * relies on this server.
    */
   static boolean isWithheld(RaftState state, RaftMessage.RequestVote request, long nowNanos) {
-    return request.term() >= state.currentTerm() && !request.leadershipTransfer() && hasLeader(state, nowNanos);
+    return request.term() >= state.currentTerm() && !request.leadershipTransfer() && Contacts.isLeaderAlive(state, nowNanos);
   }
 
   static Step onRequestVote(RaftState state, RaftMessage.RequestVote request) {
     boolean free = state.votedFor().isEmpty() || state.votedFor().get().equals(request.candidateId());
     boolean granted = free && isUpToDate(state, request.lastLogTerm(), request.lastLogIndex());   // a candidate has already voted for itself
-    return granted
+    return granted && !state.isStalled()
         ? RoleChanges.becomeFollower(state, state.currentTerm(), state.leaderId()).then(next -> grantVote(next, request.candidateId()))
         : Step.to(state,
             new Effect.Send(request.candidateId(), new RaftMessage.VoteRefused(state.currentTerm(), state.self())));
@@ -187,22 +179,7 @@ final class Elections {
 
   /** The leader asked this replica to take over. It campaigns at once, without a pre-vote (thesis §3.10). */
   static Step onTimeoutNow(RaftState state) {
-    return state.role() instanceof Role.Follower follower && !follower.installing()
+    return state.role() instanceof Role.Follower follower && !follower.installing() && !state.isStalled()
         && state.membership().isVoter(state.self()) ? RoleChanges.becomeCandidate(state, true) : Step.to(state);
-  }
-
-  // Helpers
-
-  private static boolean hasLeader(RaftState state, long nowNanos) {
-    return switch (state.role()) {
-      case Role.Leader _ -> true;
-      case Role.Follower follower -> heardLately(state, follower, nowNanos);
-      case Role.PreCandidate _, Role.Candidate _ -> false;
-    };
-  }
-
-  private static boolean heardLately(RaftState state, Role.Follower follower, long nowNanos) {
-    return follower.heardLeaderNanos()
-        .map(heard -> nowNanos - heard < state.settings().electionTimeoutMin().toNanos()).orElse(false);
   }
 }

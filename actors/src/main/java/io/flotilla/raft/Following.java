@@ -13,6 +13,9 @@ final class Following {
 
   static Step onAppendEntries(RaftState state, RaftMessage.AppendEntries append, long nowNanos) {
     return hearLeader(state, append.leaderId(), append.timeMillis(), append.leaderCommit(), nowNanos).then(next -> {
+      if (next.isStalled()) {
+        return onAppendWhileStalled(next, append);
+      }
       if (isInstalling(next)) {
         return answer(next, append, 0);   // confirms the leader, but no entry: the log is about to be replaced
       }
@@ -21,6 +24,14 @@ final class Following {
           || log.matches(append.prevLogIndex(), append.prevLogTerm());
       return matches ? accept(next, append) : refuse(next, append);
     });
+  }
+
+  /**
+   * Takes no entries, because they would only fill the heap. It confirms the leader, so that a group whose disks all hang keeps
+   * its leader and its reads. But once the group commits without it, it is silent. Otherwise the leader would keep its whole log.
+   */
+  private static Step onAppendWhileStalled(RaftState state, RaftMessage.AppendEntries append) {
+    return append.leaderCommit() > state.log().lastIndex() ? Step.to(state) : answer(state, append, 0);
   }
 
   /** Follows the leader of this term and adopts its time. */
@@ -100,6 +111,9 @@ final class Following {
    * what is already durable, so it need not wait for the disk.
    */
   private static Step acknowledge(RaftState state, RaftMessage.AppendEntries append, long provenIndex) {
+    if (append.entries().isEmpty() && state.observed().health() == Health.SLOW) {
+      return answer(state, append, 0);   // so that a stalled leader does not count on this follower
+    }
     long durableIndex = state.writes().durableIndex();
     if (append.entries().isEmpty() || provenIndex <= durableIndex) {
       return answer(state, append, Math.min(provenIndex, durableIndex));
@@ -131,7 +145,7 @@ final class Following {
 
   static Step onInstallSnapshot(RaftState state, RaftMessage.InstallSnapshot chunk, long nowNanos) {
     return hearLeader(state, chunk.leaderId(), chunk.timeMillis(), chunk.lastIncludedIndex(), nowNanos).then(next -> {
-      if (isInstalling(next)) {
+      if (isInstalling(next) || next.isStalled()) {
         return Step.to(next);
       }
       if (chunk.lastIncludedIndex() <= next.commitIndex()) {

@@ -26,6 +26,12 @@ public sealed interface Input {
 
   record TimerFired(Timer timer) implements Input {}
 
+  /** Replaces the earlier observations. It never confirms a read, renews a lease or causes a message. */
+  record Observed(Observations observations) implements Input {}
+
+  /** Pulses can no longer replace this resting leader's heartbeats, for example because a follower disagrees with them. */
+  record Woken() implements Input {}
+
   /** All writes requested by {@link Effect.Persist} up to and including {@code writeNumber} are durable. */
   record PersistedUpTo(long writeNumber) implements Input {}
 

@@ -12,7 +12,8 @@ import java.util.Set;
  * any monotonic clock.
  *
  * <p>This class passes each input to its handler, compares terms first, and checks the invariants of a step. The handlers are in
- * {@link Elections}, {@link Following}, {@link Replication}, {@link Reads}, {@link MembershipChanges} and {@link Transfers}.
+ * {@link Elections}, {@link Following}, {@link Replication}, {@link Reads}, {@link MembershipChanges}, {@link Transfers}, {@link Resting} and
+ * {@link Stalls}.
  */
 public final class RaftCore {
   private RaftCore() {}
@@ -25,6 +26,8 @@ public final class RaftCore {
       case Input.Read read -> Reads.onRead(state, read, nowNanos);
       case Input.Received(var message) -> onMessage(state, message, nowNanos);
       case Input.TimerFired(var timer) -> onTimer(state, timer, nowNanos);
+      case Input.Observed(var observations) -> Stalls.onObserved(state, observations);
+      case Input.Woken _ -> Step.to(state);
       case Input.PersistedUpTo(var writeNumber) -> onPersisted(state, writeNumber, nowNanos);
       case Input.AppliedUpTo(var index, var logCacheBytes) ->
           Step.to(state.withLastApplied(Math.max(state.lastApplied(), index)).withTrimmedLog(logCacheBytes));
@@ -38,9 +41,9 @@ public final class RaftCore {
       case Input.TransferLeadership transfer -> Transfers.onTransferLeadership(state, transfer, nowNanos);
       case Input.DeclareLost(var nodes) -> Replication.maybeCommit(state.withLostNodes(nodes), nowNanos);
     };
-    Step step = Witnesses.review(maybeForgetLost(handled), input, nowNanos);
+    Step step = Resting.review(Witnesses.review(maybeForgetLost(handled), input, nowNanos), input);
     checkLaws(state, step.next());
-    return withRoleChange(state, step);
+    return withRoleChange(state, input, step);
   }
 
   /** Starts the election timer, or campaigns if this server is certainly the only voter. */
@@ -81,13 +84,16 @@ public final class RaftCore {
         "a leader only appends (§5.3): %d, %d", before.log().lastIndex(), after.log().lastIndex());
   }
 
-  private static Step withRoleChange(RaftState before, Step step) {
+  private static Step withRoleChange(RaftState before, Input input, Step step) {
     RaftState after = step.next();
     boolean changed = !before.role().label().equals(after.role().label())
         || before.currentTerm() != after.currentTerm() || !before.leaderId().equals(after.leaderId());
-    return changed
-        ? step.and(new Effect.RoleChanged(after.role(), after.currentTerm(), after.leaderId()))
-        : step;
+    if (!changed) {
+      return step;
+    }
+    RoleReason reason = RoleReason.of(before, input, after);
+    return step.then(next -> Step.to(next.withLiveness(next.liveness().inNewRole(reason)),
+        new Effect.RoleChanged(after.role(), after.currentTerm(), after.leaderId(), reason)));
   }
 
   /**
@@ -146,9 +152,9 @@ public final class RaftCore {
   private static Step onTimer(RaftState state, Timer timer, long nowNanos) {
     return switch (timer) {
       case ELECTION -> Elections.onElectionTimeout(state, nowNanos);
-      case HEARTBEAT -> Replication.onHeartbeatTimeout(state, nowNanos);
+      case HEARTBEAT -> Resting.onHeartbeatTimeout(state, nowNanos).then(next -> Stalls.maybeLeave(next, nowNanos));
       case CHECK_QUORUM -> Elections.onCheckQuorum(state, nowNanos);
-      case TRANSFER -> Transfers.onTimeout(state);
+      case TRANSFER -> Transfers.onTimeout(state, nowNanos);
     };
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.raft;
 
 import static io.flotilla.raft.Checks.check;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  */
 public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Optional<PeerId> votedFor, EntryLog log,
     long commitIndex, long lastApplied, long snapshotIndex, long storedIndex, Writes writes, GroupTime time, CatchUpMark catchUpMark,
-    Set<String> lostNodes, Role role) {
+    Set<String> lostNodes, Liveness liveness, Role role) {
   public RaftState {
     check(lastApplied <= commitIndex, "lastApplied %d <= commitIndex %d", lastApplied, commitIndex);
     check(commitIndex <= log.lastIndex(), "commitIndex %d <= lastIndex %d", commitIndex, log.lastIndex());
@@ -46,7 +47,7 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
       long snapshotIndex, long storedIndex) {
     return new RaftState(self, settings, currentTerm, votedFor, log, log.baseIndex(), log.baseIndex(), snapshotIndex,
         storedIndex, Writes.none(log.lastIndex()), new GroupTime(log.lastTimeMillis(), 0), CatchUpMark.UNKNOWN, Set.of(),
-        Role.Follower.of(Optional.empty()));
+        Liveness.AT_START, Role.Follower.of(Optional.empty()));
   }
 
   /** The leader, if this replica knows it. */
@@ -63,9 +64,23 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
     return log.membership();
   }
 
-  /** Whether this replica has caught up with its leader. */
+  /** Whether this replica has caught up with its leader. A stalled replica never has, because the group cannot rely on it. */
   public boolean hasCaughtUp() {
-    return leaderId().isPresent() && lastApplied >= catchUpMark.index();
+    return leaderId().isPresent() && lastApplied >= catchUpMark.index() && !isStalled();
+  }
+
+  public Observations observed() {
+    return liveness.observed();
+  }
+
+  public boolean isStalled() {
+    return observed().health() == Health.STALLED;
+  }
+
+  /** Whether this replica's disk is full, or another member's was when it last reported. */
+  public boolean knowsFullDisk() {
+    Set<PeerId> full = observed().fullDisks();
+    return !full.isEmpty() && (full.contains(self) || !Collections.disjoint(full, membership().members()));
   }
 
   /** Whether enough voters of the membership in force satisfy {@code granted}. */
@@ -75,32 +90,32 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
 
   RaftState withTerm(long term, Optional<PeerId> vote) {
     return new RaftState(self, settings, term, vote, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, role);
+        writes, time, catchUpMark, lostNodes, liveness, role);
   }
 
   RaftState withLog(EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, role);
+        writes, time, catchUpMark, lostNodes, liveness, role);
   }
 
   RaftState withCommitIndex(long index) {
     return new RaftState(self, settings, currentTerm, votedFor, log, index, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, role);
+        writes, time, catchUpMark, lostNodes, liveness, role);
   }
 
   RaftState withLastApplied(long index) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, index, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, role);
+        writes, time, catchUpMark, lostNodes, liveness, role);
   }
 
   RaftState withWrites(Writes newWrites) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        newWrites, time, catchUpMark, lostNodes, role);
+        newWrites, time, catchUpMark, lostNodes, liveness, role);
   }
 
   RaftState withTime(GroupTime newTime) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, newTime, catchUpMark, lostNodes, role);
+        writes, newTime, catchUpMark, lostNodes, liveness, role);
   }
 
   /** Drops old entries from memory if they take too much. They can still be read from disk. */
@@ -112,17 +127,22 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   /** Updates the catch-up mark, because the leader has committed up to {@code index}. Does not change {@code commitIndex}. */
   RaftState withCatchUpMark(long index, long nowNanos) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex, writes, time,
-        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), lostNodes, role);
+        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), lostNodes, liveness, role);
   }
 
   RaftState withLostNodes(Set<String> nodes) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, nodes, role);
+        writes, time, catchUpMark, nodes, liveness, role);
+  }
+
+  RaftState withLiveness(Liveness newLiveness) {
+    return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, lostNodes, newLiveness, role);
   }
 
   RaftState withRole(Role newRole) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, newRole);
+        writes, time, catchUpMark, lostNodes, liveness, newRole);
   }
 
   /**
@@ -134,6 +154,6 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   RaftState withSnapshot(long lastIncludedIndex, long newStoredIndex, EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, Math.max(commitIndex, lastIncludedIndex),
         Math.max(lastApplied, lastIncludedIndex), lastIncludedIndex, newStoredIndex,
-        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, lostNodes, role);
+        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, lostNodes, liveness, role);
   }
 }

@@ -254,7 +254,7 @@ final class Replication {
     Pace pace = known.get().pace().answered(accepted.matchIndex(), nowNanos, state.settings());
     Progress progress = outOfSnapshot(state.log(),
         known.get().withPace(pace).heard(accepted.round(), nowNanos).matched(accepted.matchIndex(), nowNanos));
-    return Step.to(withFollower(state, accepted.followerId(), progress))
+    return Step.to(withFollower(Stalls.withAnswer(state, accepted, nowNanos), accepted.followerId(), progress))
         .then(next -> Reads.maybeConfirm(next, nowNanos))
         .then(next -> maybeCommit(next, nowNanos))
         .then(next -> sendIfDue(next, accepted.followerId(), nowNanos))

@@ -158,7 +158,7 @@ public sealed interface Role {
   /**
    * A leadership transfer.
    *
-   * @param requestId empty if the leader itself started the transfer because it leaves the group
+   * @param requestId empty if the leader itself started the transfer because it leaves the group or is stalled
    * @param told whether {@link RaftMessage.TimeoutNow} was sent to the target
    */
   record Transfer(Optional<Long> requestId, PeerId target, boolean told) {

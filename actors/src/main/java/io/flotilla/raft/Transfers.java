@@ -42,7 +42,7 @@ final class Transfers {
     return begin(state, new Role.Transfer(Optional.empty(), successor, false), nowNanos);
   }
 
-  private static Step begin(RaftState state, Role.Transfer transfer, long nowNanos) {
+  static Step begin(RaftState state, Role.Transfer transfer, long nowNanos) {
     Duration limit = state.settings().electionTimeoutMax();
     return Step.to(state.withRole(Replication.leader(state).withTransfer(Optional.of(transfer))),
         new Effect.SetTimer(Timer.TRANSFER, limit, limit))
@@ -82,10 +82,10 @@ final class Transfers {
   }
 
   /**
-   * The target did not take over in time. The leader continues, or steps down if it is no longer a member. If the target was told to campaign, it
-   * may still do so and win, so the outcome is unknown.
+   * The target did not take over in time. The leader continues, unless it is no longer a member, or is stalled and can be replaced.
+   * If the target was told to campaign, it may still do so and win, so the outcome is unknown.
    */
-  static Step onTimeout(RaftState state) {
+  static Step onTimeout(RaftState state, long nowNanos) {
     if (!(state.role() instanceof Role.Leader leader) || leader.transfer().isEmpty()) {
       return Step.to(state);
     }
@@ -93,7 +93,7 @@ final class Transfers {
     Step ended = ended(state.withRole(leader.withTransfer(Optional.empty())), transfer, transfer.told()
         ? new Effect.ChangeOutcome.OutcomeUnknown()
         : new Effect.ChangeOutcome.Rejected("%s did not catch up within %s".formatted(transfer.target(), state.settings().electionTimeoutMax())));
-    return state.membership().isVoter(state.self())
+    return state.membership().isVoter(state.self()) && Stalls.successorOf(state, nowNanos).isEmpty()
         ? ended
         : ended.then(next -> RoleChanges.becomeFollower(next, next.currentTerm(), Optional.empty()));
   }

@@ -15,7 +15,7 @@
  * RaftCore.onPersisted} on each server once its entries are on disk (a follower acknowledges them, the leader counts itself),
  * {@code Replication.onAppendAccepted} and {@code maybeCommit} on the leader again.
  * Next, follow an election through {@code Elections}, from {@code onElectionTimeout} to {@code onVoteGranted}. {@code Reads}, {@code
- * MembershipChanges}, {@code Transfers} and {@code Witnesses} can wait until you need them.
+ * MembershipChanges}, {@code Transfers}, {@code Witnesses}, {@code Resting} and {@code Stalls} can wait until you need them.
  *
  * <p>These rules hold in the package:
  *
@@ -23,6 +23,7 @@
  *   <li>The core uses no actor, clock, disk, logger or random source. {@code CorePurityTest} checks this.
  *   <li>A vote or an acknowledgement is sent only when it is durable. {@link io.flotilla.raft.Writes} keeps it until then.
  *   <li>Only {@code RoleChanges} changes the kind of role, and only {@link io.flotilla.raft.Quorum} decides what a majority is.
+ *   <li>Only {@link io.flotilla.raft.Contacts} decides whether a leader or a quorum is alive.
  *   <li>Invariants are checked in production. A replica that breaks one stops.
  * </ul>
  */

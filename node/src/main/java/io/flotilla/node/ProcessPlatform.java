@@ -18,6 +18,7 @@ import io.flotilla.net.LinkWatch;
 import io.flotilla.node.link.LinkedActors;
 import io.flotilla.node.link.LinkedNetwork;
 import io.flotilla.node.link.NodeLinks;
+import io.flotilla.os.SyncProbe;
 import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
@@ -28,6 +29,7 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.ArteryNetwork;
 import io.flotilla.raft.actor.FileSnapshotSpool;
 import io.flotilla.raft.actor.Network;
+import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -60,6 +63,7 @@ final class ProcessPlatform implements Platform {
   private final RocksPersistence persistence;
   private final RecordSpace records;
   private final ClientTime time;
+  private final SyncProbe probe;
   private final Optional<NodeLinks> links;
 
   /** Throws if the database cannot be opened. */
@@ -73,7 +77,9 @@ final class ProcessPlatform implements Platform {
     this.host = host;
     this.persistence = RocksPersistence.get(system);
     this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
-    this.time = new ClientTime(system, new ProcessClock(raft.raft().electionTimeoutMin(), system.getWhenTerminated()));
+    this.time = new ClientTime(system, RaftClock.system());
+    this.probe = new SyncProbe(dataFolder);
+    var _ = system.getWhenTerminated().thenRun(probe::close);
   }
 
   @Override
@@ -130,6 +136,11 @@ final class ProcessPlatform implements Platform {
   }
 
   @Override
+  public CompletionStage<?> probeDisk() {
+    return probe.start();
+  }
+
+  @Override
   public OptionalLong recordRoomBytes() {
     return OptionalLong.of(records.roomBytes());
   }
@@ -145,7 +156,8 @@ final class ProcessPlatform implements Platform {
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(),
         machineMayBlock, networkOf(replica), persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), Optional.of(records.databases()),
-        persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+        persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), replica.watchdog(), replica.onRoleChange(),
+        time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 
   private Network networkOf(ReplicaParts replica) {

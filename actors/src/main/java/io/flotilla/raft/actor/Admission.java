@@ -1,5 +1,6 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.raft.Contacts;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
@@ -8,7 +9,6 @@ import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.machine.CommandCheck;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,9 +18,6 @@ final class Admission {
 
   private final ReplicaSpec replica;
   private final NodeBudget.Share budget;
-
-  /** The members of the group whose disks have no room for more data, as far as this replica knows. */
-  private final Set<PeerId> full = ConcurrentHashMap.newKeySet();
   private CommandCheck check = CommandCheck.NONE;
 
   Admission(ReplicaSpec replica, NodeBudget.Share budget) {
@@ -31,20 +28,6 @@ final class Admission {
   /** The state machine's check changes with the group's level. */
   void use(CommandCheck latest) {
     check = latest;
-  }
-
-  /** Called for each message from a member. Each message says whether the member's disk has room. */
-  void onHeard(PeerId member, boolean hasRoom) {
-    boolean _ = hasRoom ? full.remove(member) : full.add(member);
-  }
-
-  boolean wasFull(PeerId member) {
-    return full.contains(member);
-  }
-
-  /** Whether this leader's disk is full, or a follower's was when it last answered. Only this method is thread-safe. */
-  boolean knowsFullDisk(Role.Leader leader) {
-    return !replica.hasRoom().getAsBoolean() || (!full.isEmpty() && leader.followers().keySet().stream().anyMatch(full::contains));
   }
 
   /**
@@ -58,11 +41,10 @@ final class Admission {
     if (propose.command().length > maxCommandBytes) {
       return Optional.of(new Reply.TooLarge(propose.requestId(), maxCommandBytes));
     }
-    if (!(state.role() instanceof Role.Leader leader)) {
+    if (!(state.role() instanceof Role.Leader leader) || leader.transfer().isPresent()) { // The next leader may have room.
       return Optional.empty();
     }
-    onHeard(replica.self(), replica.hasRoom().getAsBoolean());
-    if (!propose.reclaims() && forbidGrowth(state, leader)) {
+    if (!propose.reclaims() && forbidGrowth(state)) {
       return Optional.of(new Reply.DisksFull(propose.requestId()));
     }
     budget.use(stateBytes, inFlightBytes);
@@ -97,10 +79,9 @@ final class Admission {
    * of three does no harm: if it is the leader's, another member takes over once the leader fails. But a witness cannot take over, so it
    * does not make up for a full leader.
    */
-  private boolean forbidGrowth(RaftState state, Role.Leader leader) {
-    long oldest = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
-    return knowsFullDisk(leader) && !state.hasQuorum(member -> !full.contains(member)
-        && !(member.isWitness() && full.contains(state.self()))
-        && (member.equals(state.self()) || leader.followers().get(member).lastHeardNanos() >= oldest));
+  private boolean forbidGrowth(RaftState state) {
+    Set<PeerId> full = state.observed().fullDisks();
+    return state.knowsFullDisk() && !Contacts.isQuorumAlive(state,
+        member -> !full.contains(member) && !(member.isWitness() && full.contains(state.self())), replica.clock().nanos());
   }
 }

@@ -50,6 +50,7 @@ final class MachineRunner {
   private final StateMachine machine;
   private final Optional<Spilling> spilling;
   private final ActorRef<? super Report> peer;
+  private final WatchedPart watched;
   private final Set<WaitingQuery> parked = new LinkedHashSet<>();
   /** The queries that were parked or have got their answer since the actor last set its timers. */
   private final List<WaitingQuery> parkedOrAnswered = new ArrayList<>();
@@ -59,11 +60,12 @@ final class MachineRunner {
   /** How much more the tree has grown since the last report than the commands were long. */
   private long unforeseenBytes;
 
-  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
+  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer, WatchedPart watched) {
     this.replica = replica;
     this.machine = replica.self().isWitness() ? new WitnessMachine() : replica.stateMachines().get();
     this.spilling = machine.spilling();
     this.peer = peer;
+    this.watched = watched;
   }
 
   /** Whether the state machine reads from the disk. Does not block. */
@@ -106,10 +108,16 @@ final class MachineRunner {
   }
 
   void run(Work work) {
+    try (WatchedPart.Operation operation = watched.begin()) {
+      run(work, operation);
+    }
+  }
+
+  private void run(Work work, WatchedPart.Operation operation) {
     switch (work) {
-      case Restore restore           -> onRestore(restore);
-      case Apply apply               -> onApply(apply);
-      case Query query               -> onQuery(query);
+      case Restore restore           -> onRestore(restore, operation);
+      case Apply apply               -> onApply(apply, operation);
+      case Query query               -> onQuery(query, operation);
       case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
       case ReportProgress _          -> onReportProgress();
       case WaitEnded(var waiting)    -> onWaitEnded(waiting);
@@ -132,7 +140,8 @@ final class MachineRunner {
     spilling.ifPresent(Spilling::close);
   }
 
-  private void onRestore(Restore restore) {
+  private void onRestore(Restore restore, WatchedPart.Operation operation) {
+    operation.close(); // A large state takes long, and the replica neither leads nor counts as caught up meanwhile.
     restore.source().snapshot().ifPresent(this::restoreFrom);
     restore.source().replay(entry -> {
       if (entry instanceof LogEntry.Command command) {
@@ -152,11 +161,12 @@ final class MachineRunner {
     }
   }
 
-  private void onApply(Apply apply) {
+  private void onApply(Apply apply, WatchedPart.Operation operation) {
     ReplyBatches replies = new ReplyBatches();
     Deque<WaitingProposal> waiting = new ArrayDeque<>(apply.waiting());
     for (LogEntry entry : apply.entries()) {
       check(entry.index() == lastApplied + 1, "index %d is applied after %d", entry.index(), lastApplied);
+      operation.onProgress();
       lastApplied = entry.index();
       if (entry instanceof LogEntry.Command command) {
         Optional<byte[]> result = applyWithinMemory(command);
@@ -207,9 +217,10 @@ final class MachineRunner {
     }
   }
 
-  private void onQuery(Query query) {
+  private void onQuery(Query query, WatchedPart.Operation operation) {
     ReplyBatches replies = new ReplyBatches();
     for (WaitingQuery waiting : query.queries()) {
+      operation.onProgress();
       Optional<Reply> answer = answer(waiting);
       Optional<Reply> reply = answer.isPresent() ? answer : park(waiting);
       if (reply.isPresent()) {

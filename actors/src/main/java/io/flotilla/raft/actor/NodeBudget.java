@@ -18,6 +18,9 @@ public final class NodeBudget {
   /** The committed entries that wait for state machines with records on disk. */
   private final AtomicLong unappliedBytes = new AtomicLong();
 
+  /** The entries that wait for the disk in replicas whose groups commit without it. */
+  private final AtomicLong unwrittenBytes = new AtomicLong();
+
   /** Takes the limits from the settings, which all replicas of the node share. */
   public NodeBudget(RaftGroupSettings settings) {
     this.settings = settings;
@@ -67,6 +70,7 @@ public final class NodeBudget {
     private long ownStateBytes;
     private long ownInFlightBytes;
     private long ownUnappliedBytes;
+    private long ownUnwrittenBytes;
     private Spilling.Usage records = Spilling.Usage.NONE;
     private boolean canSpill;
     // Other replicas use these three.
@@ -130,6 +134,18 @@ public final class NodeBudget {
       }
     }
 
+    void useUnwritten(long newBytes) {
+      if (newBytes != ownUnwrittenBytes) {
+        unwrittenBytes.addAndGet(newBytes - ownUnwrittenBytes);
+        ownUnwrittenBytes = newBytes;
+      }
+    }
+
+    /** The limit lies above what a leader accepts at once, and below the room that trees and spills leave. */
+    boolean hasTooMuchUnwritten() {
+      return ownUnwrittenBytes > 0 && unwrittenBytes.get() > settings.maxInFlightBytes() + settings.maxStateBytes() / 8;
+    }
+
     /** Whether the node is over a limit, and this replica has memory that only its disk can free. */
     boolean isBehindItsDisk() {
       return (ownUnappliedBytes > 0 && unappliedBytes.get() > settings.maxInFlightBytes())
@@ -156,6 +172,7 @@ public final class NodeBudget {
       use(0, 0);
       useRecords(Spilling.Usage.NONE, false);
       useUnapplied(0);
+      useUnwritten(0);
       replicas.remove(this);
     }
   }

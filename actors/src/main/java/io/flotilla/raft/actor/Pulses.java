@@ -1,5 +1,6 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.raft.Resting;
 import io.flotilla.raft.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Replaces the heartbeats of all resting groups between two nodes by one message, the pulse. The receiving node compares it with the states of its
- * replicas, without a message to any of them. If a replica disagrees, its leader wakes up and sends real heartbeats. See {@link Quiescence}. Thread-safe.
+ * replicas, without a message to any of them. If a replica disagrees, its leader wakes up and sends real heartbeats. See {@link Resting}. Thread-safe.
  */
 public final class Pulses {
   /** The name of the actor under the user guardian. */
@@ -38,11 +39,9 @@ public final class Pulses {
   /** The state of a resting leader. */
   public record Beat(String groupId, long term, long commitIndex) {}
 
-  private static final int PULSES_PER_ELECTION_TIMEOUT = 4;
-
   private final String self;
   private final BiConsumer<String, Command> network;
-  private final Map<String, Quiescence> replicas = new ConcurrentSkipListMap<>();
+  private final Map<String, ReplicaMonitor> replicas = new ConcurrentSkipListMap<>();
   /** By node, the answer that the next pulse carries. Only the actor uses this map. */
   private final Map<String, Echo> echoes = new HashMap<>();
 
@@ -56,21 +55,24 @@ public final class Pulses {
     this.network = network;
   }
 
-  /** The actor that sends and answers pulses. It must run on each node whose replicas use this instance. */
-  public Behavior<Command> exchange(RaftGroupSettings settings) {
+  /** The actor that sends and answers pulses, and drives the watchdog. It must run on each node whose replicas use this instance. */
+  public Behavior<Command> exchange(Watchdog watchdog, RaftClock clock) {
     return Behaviors.withTimers(timers -> {
-      timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.raft().electionTimeoutMin().dividedBy(PULSES_PER_ELECTION_TIMEOUT));
+      timers.startTimerWithFixedDelay(Tick.INSTANCE, watchdog.tickInterval());
       return Behaviors.receiveMessage(command -> {
         switch (command) {
-          case Tick _ -> onTick();
-          case Pulse pulse -> onPulse(pulse);
+          case Tick _ -> {
+            watchdog.onTick();
+            onTick(clock.nanos());
+          }
+          case Pulse pulse -> onPulse(pulse, clock.nanos());
         }
         return Behaviors.same();
       });
     });
   }
 
-  void add(String groupId, Quiescence replica) {
+  void add(String groupId, ReplicaMonitor replica) {
     replicas.put(groupId, replica);
   }
 
@@ -78,12 +80,11 @@ public final class Pulses {
     replicas.remove(groupId);
   }
 
-  private void onTick() {
+  private void onTick(long nowNanos) {
     Map<String, List<Beat>> byNode = new TreeMap<>();
     echoes.keySet().forEach(node -> byNode.put(node, new ArrayList<>()));
-    replicas.forEach((groupId, replica) -> replica.restingLeader().ifPresent(state -> {
-      // Only heartbeats repeat a lost confirmation round. And once any disk is full, a leader accepts writes only after recent answers to heartbeats.
-      if (state.role() instanceof Role.Leader leader && leader.reads().inRound().isEmpty() && !replica.knowsFullDisk(leader)) {
+    replicas.forEach((groupId, replica) -> replica.restingLeader(nowNanos).ifPresent(state -> {
+      if (state.role() instanceof Role.Leader leader && Resting.mayRest(state)) {
         Beat beat = new Beat(groupId, state.currentTerm(), state.commitIndex());
         leader.followers().keySet().forEach(follower -> byNode.computeIfAbsent(follower.node(), _ -> new ArrayList<>()).add(beat));
       } else {
@@ -94,13 +95,13 @@ public final class Pulses {
     echoes.clear();
   }
 
-  private void onPulse(Pulse pulse) {
+  private void onPulse(Pulse pulse, long nowNanos) {
     List<String> agreeing = new ArrayList<>();
     List<String> disagreeing = new ArrayList<>();
     for (Beat beat : pulse.beats()) {
-      Quiescence replica = replicas.get(beat.groupId());
-      if (replica != null && replica.agrees(pulse.from(), beat)) {
-        replica.onAgreed(pulse.from());
+      ReplicaMonitor replica = replicas.get(beat.groupId());
+      if (replica != null && replica.agrees(pulse.from(), beat, nowNanos)) {
+        replica.onAgreed(pulse.from(), nowNanos);
         agreeing.add(beat.groupId());
       } else {
         disagreeing.add(beat.groupId());
@@ -109,16 +110,16 @@ public final class Pulses {
     if (!pulse.beats().isEmpty()) {
       echoes.put(pulse.from(), new Echo(agreeing, disagreeing));
     }
-    for (Quiescence replica : replicasOf(pulse.echo().agreeing())) {
-      replica.onAgreed(pulse.from());
+    for (ReplicaMonitor replica : replicasOf(pulse.echo().agreeing())) {
+      replica.onAgreed(pulse.from(), nowNanos);
     }
-    replicasOf(pulse.echo().disagreeing()).forEach(Quiescence::wake);
+    replicasOf(pulse.echo().disagreeing()).forEach(ReplicaMonitor::wake);
   }
 
-  private List<Quiescence> replicasOf(List<String> groupIds) {
-    List<Quiescence> found = new ArrayList<>();
+  private List<ReplicaMonitor> replicasOf(List<String> groupIds) {
+    List<ReplicaMonitor> found = new ArrayList<>();
     for (String groupId : groupIds) {
-      Quiescence replica = replicas.get(groupId);
+      ReplicaMonitor replica = replicas.get(groupId);
       if (replica != null) {
         found.add(replica);
       }

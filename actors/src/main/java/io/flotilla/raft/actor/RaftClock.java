@@ -8,11 +8,6 @@ public interface RaftClock {
   /** Milliseconds since the epoch. Consensus does not depend on this clock, because wall clocks differ and jump. */
   long millis();
 
-  /** Whether this process has recently stood still for a good part of an election timeout. */
-  default boolean hasPausedRecently() {
-    return false;
-  }
-
   /** The clocks of this machine. */
   static RaftClock system() {
     return new RaftClock() {

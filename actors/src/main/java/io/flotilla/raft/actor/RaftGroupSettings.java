@@ -23,10 +23,11 @@ import java.util.OptionalLong;
  * @param maxRestarts number of successive restarts after failures; after the next failure the replica stays stopped
  * @param restartBackoffMin pause before the first restart; doubles with each restart
  * @param restartBackoffMax longest pause. Once a replica has run ten times as long, its restarts are counted from 0 again
+ * @param stallTimeout a disk or a state machine is stalled while one of its operations is older than this
  */
 public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, long snapshotAfterBytes, int catchUpMessageBytes, long retainLogBytes,
     long logCacheBytes, long maxInFlightBytes, long maxStateBytes, OptionalLong recordsInMemoryBytes, long maxCommandBytes,
-    int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax) {
+    int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax, Duration stallTimeout) {
   /** The dispatcher of the actors of all groups, and of the other actors on a request's path. */
   public static final String DISPATCHER = "flotilla.raft.dispatcher";
   /** The threads of state machines that may block: those with records on disk, and those of users. */
@@ -64,7 +65,16 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
         reader.integer("max-parked-queries", 1, Integer.MAX_VALUE),
         reader.integer("max-restarts", 0, 1000),
         reader.duration("restart-backoff-min"),
-        reader.duration("restart-backoff-max"));
+        reader.duration("restart-backoff-max"),
+        stallTimeout(reader));
+  }
+
+  private static Duration stallTimeout(SettingsReader reader) {
+    Duration timeout = reader.duration("stall-timeout");
+    if (timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("flotilla.raft.stall-timeout = %d ms: must be from 1 s to 1 d".formatted(timeout.toMillis()));
+    }
+    return timeout;
   }
 
   private static OptionalLong recordsInMemory(SettingsReader reader, long maxStateBytes) {
@@ -82,7 +92,7 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
   public RaftGroupSettings withRecordsInMemoryBytes(OptionalLong bytes) {
     return new RaftGroupSettings(raft, snapshotAfterEntries, snapshotAfterBytes, catchUpMessageBytes, retainLogBytes,
         logCacheBytes, maxInFlightBytes, maxStateBytes, bytes, maxCommandBytes, maxParkedQueries, maxRestarts,
-        restartBackoffMin, restartBackoffMax);
+        restartBackoffMin, restartBackoffMax, stallTimeout);
   }
 
   /** How much the trees of replicas that spill may take together. As much again must fit while they are written. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.Status;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -408,7 +409,8 @@ final class RaftLog extends AbstractPersistentActor {
     }
     Optional<JournalIndex.Section> section = journalIndex.find(Math.max(prevLogIndex, journalIndex.firstIndex()), minBytes);
     JournalReader reader = reader();
-    CompletableFuture<?> _ = CompletableFuture.supplyAsync(() -> reader.read(beginning, section), blocking).whenComplete((read, failure) -> {
+    Supplier<EntryLog> watched = () -> replica.watchdog().disk().call(() -> reader.read(beginning, section));
+    CompletableFuture<?> _ = CompletableFuture.supplyAsync(watched, blocking).whenComplete((read, failure) -> {
       if (failure == null) {
         peer.tell(new EntriesRead(wanted, read.termAt(prevLogIndex), read.batch(prevLogIndex + 1, wanted.maxEntries(), minBytes)));
       } else { // they may have been deleted in the meantime

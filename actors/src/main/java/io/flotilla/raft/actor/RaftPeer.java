@@ -7,6 +7,7 @@ import io.flotilla.raft.Effect;
 import io.flotilla.raft.Failover;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
+import io.flotilla.raft.Observations;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.Progress;
 import io.flotilla.raft.RaftCore;
@@ -46,11 +47,11 @@ import org.slf4j.Logger;
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
  * {@link Admission} decides which commands to refuse because there is no room for them, and {@link SnapshotCycle} when to take a snapshot.
- * {@link Quiescence} holds back the timers while the group is idle.
+ * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls.
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
-      DeclareLost, GetStatus, GetSizedStatus, TimerFired, Quiescence.Wake, SnapshotCycle.Retry, RaftLog.Reply,
+      DeclareLost, GetStatus, GetSizedStatus, TimerFired, ReplicaMonitor.Wake, SnapshotCycle.Retry, RaftLog.Reply,
       StateMachineActor.Report, SnapshotTransfers.Event, Reclamation.Reclaim {}
 
   /**
@@ -113,7 +114,8 @@ public final class RaftPeer {
   private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
-  private final Quiescence quiescence;
+  private final WatchedPart watchedMachine;
+  private final ReplicaMonitor monitor;
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
   private long nextChangeId;
 
@@ -133,21 +135,22 @@ public final class RaftPeer {
     this.context = context;
     this.replica = replica;
     this.settings = replica.settings();
-    this.machine = context.spawn(StateMachineActor.create(replica, context.getSelf()), "state-machine",
+    this.watchedMachine = replica.watchdog().watch(WatchedPart.Kind.STATE_MACHINE, "the state machine of " + replica.groupId());
+    this.machine = context.spawn(StateMachineActor.create(replica, context.getSelf(), watchedMachine), "state-machine",
         DispatcherSelector.fromConfig(replica.machineMayBlock() ? RaftGroupSettings.DISK_DISPATCHER : RaftGroupSettings.DISPATCHER));
     this.log =
         Adapter.toTyped(Adapter.actorOf(context, RaftLog.props(replica, context.getSelf()), "log"));
     context.watch(machine);
     context.watch(log);
     this.timers = timers;
-    this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES);
+    this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES, replica.watchdog().disk());
     this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
     this.admission = new Admission(replica, budget);
     this.pushBack = new PushBack(budget);
-    this.snapshots = new SnapshotTransfers(context, timers, replica, log, admission::wasFull);
+    this.monitor = new ReplicaMonitor(replica, context.getSelf(), watchedMachine, writeQueue, budget);
+    this.snapshots = new SnapshotTransfers(context, timers, replica, log, monitor::wasFull);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
-    this.quiescence = new Quiescence(replica, context.getSelf(), admission);
-    replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), quiescence));
+    replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), monitor));
   }
 
   /** One run of a replica. */
@@ -179,15 +182,15 @@ public final class RaftPeer {
 
   private Behavior<Command> running(RaftState state) {
     return Behaviors.receive((_, command) -> switch (command) {
-      case Requests requests                         -> onRequests(state, requests);
+      case Requests requests                         -> onRequests(informed(state), requests);
       case PeerMessage received                      -> onMessage(state, received);
       case ChangeMembership change                   -> onChangeMembership(state, change);
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
       case DeclareLost(var nodes)                    -> onDeclareLost(state, nodes);
-      case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
-      case GetSizedStatus(var replyTo)               -> onGetSizedStatus(state, replyTo);
+      case GetStatus(var replyTo)                    -> onGetStatus(informed(state), replyTo);
+      case GetSizedStatus(var replyTo)               -> onGetSizedStatus(informed(state), replyTo);
       case TimerFired(var timer)                     -> onTimerFired(state, timer);
-      case Quiescence.Wake _                               -> onWake(state);
+      case ReplicaMonitor.Wake _                     -> advance(state, new Input.Woken());
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
       case RaftLog.SnapshotSaved saved               -> advance(state, snapshotCycle.onSaved(state, saved));
       case RaftLog.SnapshotNotSaved notSaved         -> snapshotCycle.onNotSaved(state, notSaved);
@@ -215,7 +218,7 @@ public final class RaftPeer {
     if (!received.to().equals(replica.self())) {
       return Behaviors.same();
     }
-    admission.onHeard(received.message().from(), received.hasRoom());
+    monitor.onHeard(received.message().from(), received.hasRoom());
     return advance(state, new Input.Received(pushBack.filter(received.message())));
   }
 
@@ -224,19 +227,25 @@ public final class RaftPeer {
   }
 
   private RaftState step(RaftState state, Input input) {
-    long nowNanos = replica.clock().nanos();
-    Optional<Step> intercepted = quiescence.maybeIntercept(state, input, nowNanos);
-    RaftState next = carryOut(intercepted.isPresent() ? intercepted.get() : replica.algorithm().step(state, input, nowNanos));
-    Optional<Effect> heartbeat = quiescence.onStep(input, next);
-    if (heartbeat.isPresent()) {
-      carryOut(next, heartbeat.get());
-    }
-    return next;
+    boolean needsNews = monitor.hasUrgentNews(state) || ReplicaMonitor.dependsOnContacts(input);
+    return stepOfCore(needsNews ? observe(state) : state, input);
   }
 
-  private Behavior<Command> onWake(RaftState state) {
-    quiescence.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
-    return Behaviors.same();
+  /** The state with the current health and room of the disks. */
+  private RaftState informed(RaftState state) {
+    return monitor.hasUrgentNews(state) ? observe(state) : state;
+  }
+
+  private RaftState observe(RaftState state) {
+    Observations latest = monitor.observe(state);
+    return latest.equals(state.observed()) ? state : stepOfCore(state, new Input.Observed(latest));
+  }
+
+  private RaftState stepOfCore(RaftState state, Input input) {
+    long nowNanos = replica.clock().nanos();
+    RaftState next = carryOut(replica.algorithm().step(state, input, nowNanos));
+    monitor.onStep(next, nowNanos);
+    return next;
   }
 
   private RaftState carryOut(Step step) {
@@ -307,11 +316,13 @@ public final class RaftPeer {
   }
 
   private void onRoleChanged(RaftState next, Effect.RoleChanged changed) {
-    context.getLog().info("{} t{} is {}, leader {}, log ends at {}/{}, commitIndex {}", replica, changed.term(),
+    context.getLog().info("{} t{} is {}, leader {}, log ends at {}/{}, commitIndex {}, because {}", replica, changed.term(),
         changed.role().label(), changed.leaderId().map(PeerId::toString).orElse("unknown"), next.log().lastTerm(),
-        next.log().lastIndex(), next.commitIndex());
+        next.log().lastIndex(), next.commitIndex(), changed.reason().clause());
+    replica.onRoleChange().accept(changed);
     if (!(changed.role() instanceof Role.Leader)) {
       proposals.onLeadershipLost();
+      budget.use(stateSizeBytes, proposals.inFlightBytes());
     }
   }
 
@@ -326,7 +337,7 @@ public final class RaftPeer {
     context.getLog().info("{} t{} recovered, log ends at {}/{}, snapshot at {}, membership {}", replica,
         restored.currentTerm(), restored.log().lastTerm(), restored.log().lastIndex(), restored.snapshotIndex(),
         restored.membership());
-    return advance(restored, new Input.Started());
+    return running(stepOfCore(restored, new Input.Started()));
   }
 
   /**
@@ -348,7 +359,7 @@ public final class RaftPeer {
       case GetSizedStatus(var replyTo) ->
           replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty(), 0));
       case Reclamation.Reclaim request -> request.replyTo().tell(Reclamation.Status.NOT_RUNNING);
-      case PeerMessage _, DeclareLost _, TimerFired _, Quiescence.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
+      case PeerMessage _, DeclareLost _, TimerFired _, ReplicaMonitor.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
           StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
     }
   }
@@ -356,9 +367,10 @@ public final class RaftPeer {
   // Clients
 
   private Behavior<Command> onRequests(RaftState state, Requests requests) {
-    if (replica.self().isWitness()) {
-      refuse(requests, replica, "a witness", context.getLog());
-      return Behaviors.same();
+    boolean hasSteppedAside = state.isStalled() && !(state.role() instanceof Role.Leader);
+    if (replica.self().isWitness() || hasSteppedAside) { // Even stale reads must go to another replica.
+      refuse(requests, replica, state.role().label(), context.getLog());
+      return running(state);
     }
     ActorRef<Replies> replyTo = requests.replyTo();
     ReplyBatches atOnce = new ReplyBatches();
@@ -435,12 +447,12 @@ public final class RaftPeer {
 
   private Behavior<Command> onGetStatus(RaftState state, ActorRef<ReplicaStatus> replyTo) {
     replyTo.tell(statusOf(state));
-    return Behaviors.same();
+    return running(state);
   }
 
   private Behavior<Command> onGetSizedStatus(RaftState state, ActorRef<SizedStatus> replyTo) {
     replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes(), Failover.of(state), state.log().lastTerm()));
-    return Behaviors.same();
+    return running(state);
   }
 
   private ReplicaStatus statusOf(RaftState state) {
@@ -462,9 +474,6 @@ public final class RaftPeer {
    * machine has yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
    */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
-    if (timer == Timer.HEARTBEAT) {
-      quiescence.beforeHeartbeat(state, alarm);
-    }
     RaftState next = step(state, new Input.TimerFired(timer));
     boolean isApplyingAlarm = next.lastApplied() < alarmIndex && alarmIndex <= next.commitIndex();
     return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis() && !isApplyingAlarm)
@@ -482,6 +491,7 @@ public final class RaftPeer {
 
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {
     alarm = progressed.alarm();
+    monitor.useAlarm(alarm);
     admission.use(progressed.check());
     stateSizeBytes = progressed.stateSizeBytes();
     proposals.onApplied(progressed.lastApplied());
@@ -567,6 +577,8 @@ public final class RaftPeer {
     return switch (signal) {
       case PostStop _ -> {
         budget.close();
+        writeQueue.stopWatching();
+        watchedMachine.close();
         snapshots.onStopped();
         replica.pulses().ifPresent(pulses -> pulses.remove(replica.groupId()));
         yield Behaviors.same();

@@ -257,7 +257,7 @@ final class SnapshotTransfers {
   }
 
   private Optional<Chunk> chunk(SavedSnapshot snapshot, long offset, long maxBytes) {
-    try {
+    try (var _ = replica.watchdog().disk().begin()) {
       Optional<StoredContent> content = replica.snapshotArchive().find(replica.persistenceId(), snapshot.sequenceNr());
       if (content.isEmpty() || content.get().files().isPresent() != snapshot.hasFiles()) { // It is being deleted.
         return Optional.empty();

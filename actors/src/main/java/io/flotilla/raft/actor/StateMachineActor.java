@@ -96,17 +96,17 @@ final class StateMachineActor {
   private volatile boolean isStopped;
 
   private StateMachineActor(ActorContext<Command> context, TimerScheduler<Command> timers, ReplicaSpec replica,
-      ActorRef<? super Report> peer) {
+      ActorRef<? super Report> peer, WatchedPart watched) {
     this.context = context;
     this.timers = timers;
     this.replica = replica;
-    this.runner = new MachineRunner(replica, peer);
+    this.runner = new MachineRunner(replica, peer, watched);
   }
 
   /** Creates the actor. Its first command must be {@link Restore}. */
-  static Behavior<Command> create(ReplicaSpec replica, ActorRef<? super Report> peer) {
+  static Behavior<Command> create(ReplicaSpec replica, ActorRef<? super Report> peer, WatchedPart watched) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      StateMachineActor actor = new StateMachineActor(context, timers, replica, peer);
+      StateMachineActor actor = new StateMachineActor(context, timers, replica, peer, watched);
       return Behaviors.receive((_, command) -> actor.onCommand(command), (_, signal) -> actor.onSignal(signal));
     }));
   }

@@ -107,6 +107,7 @@ final class WaitingProposals {
       replies.add(lost.waiting.replyTo, new Reply.OutcomeUnknown(lost.waiting.requestId));
     }
     accepted.clear();
+    onApplied(Long.MAX_VALUE); // Otherwise a stalled state machine would keep the room of the node's other leaders.
     replies.send();
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -24,14 +25,18 @@ final class WriteQueue {
   private final ActorRef<? super RaftLog.Command> log;
   private final long maxBatchBytes;
   private final Deque<Item> waiting = new ArrayDeque<>();
-  private boolean writing;
+  private final WatchedPart disk;
+  private Optional<WatchedPart.Operation> writing = Optional.empty();
+  private long waitingBytes;
 
-  WriteQueue(ActorRef<? super RaftLog.Command> log, long maxBatchBytes) {
+  WriteQueue(ActorRef<? super RaftLog.Command> log, long maxBatchBytes, WatchedPart disk) {
     this.log = log;
     this.maxBatchBytes = maxBatchBytes;
+    this.disk = disk;
   }
 
   void write(Effect.Persist persist) {
+    waitingBytes += sizeOf(persist.entries());
     waiting.add(new Item.Write(persist));
     handOver();
   }
@@ -43,16 +48,28 @@ final class WriteQueue {
 
   /** The batch in progress is durable. */
   void written() {
-    writing = false;
+    stopWatching();
+    writing = Optional.empty();
     handOver();
   }
 
+  /** Call this when the replica stops. Otherwise its last write would seem to hang forever. */
+  void stopWatching() {
+    writing.ifPresent(WatchedPart.Operation::close);
+  }
+
+  /** The size of the entries behind the batch in progress. */
+  long waitingBytes() {
+    return waitingBytes;
+  }
+
   private void handOver() {
-    while (!writing && !waiting.isEmpty()) {
+    while (writing.isEmpty() && !waiting.isEmpty()) {
       switch (waiting.removeFirst()) {
         case Item.Snapshot(var command) -> log.tell(command);
         case Item.Write(var first) -> {
-          writing = true;
+          writing = Optional.of(disk.begin());
+          waitingBytes -= sizeOf(first.entries());
           log.tell(batchFrom(first));
         }
       }
@@ -70,6 +87,7 @@ final class WriteQueue {
       waiting.removeFirst();
       replaceTail(entries, next.entries());
       bytes += sizeOf(next.entries());
+      waitingBytes -= sizeOf(next.entries());
       last = next;
     }
     return append(last, entries);

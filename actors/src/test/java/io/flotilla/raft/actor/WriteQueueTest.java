@@ -2,6 +2,7 @@ package io.flotilla.raft.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
@@ -15,7 +16,9 @@ class WriteQueueTest {
   private static final Optional<PeerId> N1 = Optional.of(PeerId.of("n1"));
 
   private final TestInbox<RaftLog.Command> log = TestInbox.create();
-  private final WriteQueue writes = new WriteQueue(log.getRef(), 5 * LogEntry.OVERHEAD_BYTES);
+  private final WatchedPart disk =
+      new Watchdog("n1", RaftGroupSettings.from(ConfigFactory.defaultReference()), RaftClock.system()).disk();
+  private final WriteQueue writes = new WriteQueue(log.getRef(), 5 * LogEntry.OVERHEAD_BYTES, disk);
 
   @Test
   void writesThatArriveDuringAWriteFormTheNextBatch() {

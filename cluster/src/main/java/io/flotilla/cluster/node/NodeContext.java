@@ -14,6 +14,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.Watchdog;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -34,11 +35,12 @@ public final class NodeContext {
   private final GroupClient groups;
   private final FolderLevel folder;
   private final ServiceList services;
+  private final Watchdog watchdog;
   private final ClientAdmission admission = new ClientAdmission();
   private final Optional<SpaceReclaimer> reclaimer;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      FolderLevel folder, ServiceList services) {
+      FolderLevel folder, ServiceList services, Watchdog watchdog) {
     this.platform = platform;
     this.self = self;
     this.directory = directory;
@@ -46,6 +48,7 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
+    this.watchdog = watchdog;
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
   }
 
@@ -119,6 +122,10 @@ public final class NodeContext {
   /** How much more the disk can take. Without a known limit, it is 1 PiB. */
   public long roomBytes() {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
+  }
+
+  Watchdog watchdog() {
+    return watchdog;
   }
 
   Optional<SpaceReclaimer> reclaimer() {

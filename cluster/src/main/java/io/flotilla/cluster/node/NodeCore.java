@@ -30,12 +30,14 @@ import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.codec.Level;
+import io.flotilla.raft.Effect;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
+import io.flotilla.raft.actor.Watchdog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -83,16 +87,20 @@ public final class NodeCore {
   private final Reachability reachability;
   private final NodeBudget budget;
   private final Pulses pulses;
+  private final Watchdog watchdog;
+  private final List<BiConsumer<String, Effect.RoleChanged>> roleListeners = new CopyOnWriteArrayList<>();
   private final ServiceList services = new ServiceList();
 
   public NodeCore(Platform platform, Settings settings) {
     this.platform = platform;
     this.settings = settings;
+    watchdog = new Watchdog(settings.self().id(), settings.raft(), platform.time().clock());
+    watchdog.disk().probeWith(platform::probeDisk);
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
     node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(),
-        services);
+        services, watchdog);
     followViews();
     reachability = platform.watchNodes(node, gate);
     budget = new NodeBudget(settings.raft());
@@ -130,6 +138,11 @@ public final class NodeCore {
     return node;
   }
 
+  /** The listener gets each change with its group's id, on the replica's thread. It must not block. */
+  public void onRoleChange(BiConsumer<String, Effect.RoleChanged> listener) {
+    roleListeners.add(listener);
+  }
+
   /**
    * Adds a service that has just started, and returns it.
    *
@@ -147,7 +160,7 @@ public final class NodeCore {
    */
   public Running start(Consumer<Optional<Overview>> onPlan) {
     storedReplicas().forEach(replica -> requireCode(replica.groupId()));
-    node.spawnOnLoops(pulses.exchange(settings.raft()), Pulses.NAME);
+    node.spawnOnLoops(pulses.exchange(watchdog, node.clock()), Pulses.NAME);
     GroupManager.Settings own = managerSettings();
     ActorRef<GroupManager.Command> manager = startManager(own);
     startPlanning(onPlan);
@@ -201,7 +214,8 @@ public final class NodeCore {
     public ReplicaSpec create(String groupId, long generation, PeerId self, Membership bootstrap) {
       return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
           () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
-          peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses));
+          peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses, watchdog,
+          change -> roleListeners.forEach(listener -> listener.accept(groupId, change))));
     }
 
     @Override

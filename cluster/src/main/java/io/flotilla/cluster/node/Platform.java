@@ -14,6 +14,7 @@ import io.flotilla.raft.machine.LeveledStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -46,6 +47,9 @@ public interface Platform {
 
   /** Whether the disk has room for more data. Thread-safe. */
   boolean hasRoom();
+
+  /** Syncs a few bytes, and completes when the disk has answered. Does not block. */
+  CompletionStage<?> probeDisk();
 
   /** How much more the disk can take. Empty if replicas cannot keep records there. Thread-safe. */
   OptionalLong recordRoomBytes();

@@ -16,6 +16,8 @@ import java.util.random.RandomGenerator;
 final class Chaos {
   private static final Duration DOWN_FOR = Duration.ofMillis(400);
   private static final Duration DOWN_FOR_A_MOMENT = Duration.ofMillis(10);
+  private static final Duration HANG_EVERY = Duration.ofSeconds(2);
+  private static final Duration BUSY_OR_IDLE_FOR = Duration.ofSeconds(1);
   private static final int LONGEST_COMMAND = 100;
   private static final int LONGEST_BURST = 20;
   private static final int CALLS_AFTER_TRANSFER = 20;
@@ -25,6 +27,7 @@ final class Chaos {
   private final RandomGenerator random;
   private final List<PeerId> peers;
   private boolean ended;
+  private boolean isIdle;
   private long lastCommand;
 
   Chaos(Simulation simulation, Faults faults) {
@@ -45,6 +48,10 @@ final class Chaos {
     every(faults.stallEvery(), this::stallSomething);
     every(faults.changeEvery(), this::changeMembership);
     every(faults.transferEvery(), this::transferLeadership);
+    if (simulation.hasPulses()) {
+      every(HANG_EVERY, this::freezeDisk);
+      every(BUSY_OR_IDLE_FOR, () -> isIdle = !isIdle);
+    }
   }
 
   void end() {
@@ -70,6 +77,9 @@ final class Chaos {
   }
 
   private void beClient() {
+    if (isIdle) {
+      return;
+    }
     PeerId peer = leaderOrAnybody();
     switch (random.nextInt(8)) {
       case 0, 1 -> simulation.client().read(peer);
@@ -164,6 +174,12 @@ final class Chaos {
         later(DOWN_FOR, node::resume);
       }
     }
+  }
+
+  private void freezeDisk() {
+    Node node = node(random.nextBoolean() ? leaderOrAnybody() : anybody());
+    node.disk().freeze();
+    later(HANG_EVERY, node.disk()::thaw);
   }
 
   private void changeMembership() {

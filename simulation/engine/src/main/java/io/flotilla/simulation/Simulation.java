@@ -8,10 +8,12 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.law.Law;
 import io.flotilla.simulation.law.LawBroken;
@@ -66,6 +68,7 @@ public final class Simulation implements AutoCloseable {
   private Consumer<Node> beside = _ -> { };
   private Optional<Faults> faults = Optional.empty();
   private String config = "";
+  private boolean hasPulses;
   private GroupWatch watch;
   private RaftGroupSettings settings;
   private Membership bootstrap = Membership.NONE;
@@ -149,6 +152,19 @@ public final class Simulation implements AutoCloseable {
     return this;
   }
 
+  /**
+   * Gives each node pulses and a watchdog, as in a cluster. So the group rests, and notices pauses and stalls. Random faults
+   * then include disks that hang, and random clients fall idle now and then.
+   */
+  public Simulation pulses() {
+    hasPulses = true;
+    return this;
+  }
+
+  boolean hasPulses() {
+    return hasPulses;
+  }
+
   /** Starts all nodes. */
   public Simulation start() {
     watch = new GroupWatch(world, GROUP, Law.all());
@@ -179,20 +195,29 @@ public final class Simulation implements AutoCloseable {
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
     int incarnation = node.incarnation();
     RaftGroupSettings own = world.recordLimits().applyTo(settings, node);
+    Watchdog watchdog = new Watchdog(node.id(), own, node.clock());
+    Optional<Pulses> pulses = hasPulses ? Optional.of(startPulses(node, watchdog)) : Optional.empty();
     ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, own, () -> new WatchedMachine(machines.get(), peer, watch, own),
         false, message -> {
           if (node.incarnation() == incarnation) {
             world.network().send(node, nodes.get(message.to()), SERVICE, message);
           }
         }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(),
-        Optional.of(node.disk().records().databasesOf(persistenceId)), node.disk()::hasRoom, new NodeBudget(own), Optional.empty(),
-        node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
+        Optional.of(node.disk().records().databasesOf(persistenceId)), node.disk()::hasRoom, new NodeBudget(own), pulses, watchdog,
+        _ -> { }, node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
     Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));
     Acknowledgements acknowledged = new Acknowledgements(world, watch, peer, node.spawn(group, SERVICE));
     doors.put(peer, acknowledged);
     node.offer(SERVICE, acknowledged.door());
     beside.accept(node);
+  }
+
+  private Pulses startPulses(Node node, Watchdog watchdog) {
+    Pulses pulses = new Pulses(node.id(), (to, pulse) -> world.network().send(node, world.node(to), Pulses.NAME, pulse));
+    watchdog.disk().probeWith(node.disk()::probe);
+    node.offer(Pulses.NAME, node.spawn(pulses.exchange(watchdog, node.clock()), Pulses.NAME));
+    return pulses;
   }
 
   // Time
@@ -239,6 +264,7 @@ public final class Simulation implements AutoCloseable {
     world.network().setConditions(LinkConditions.RELIABLE);
     nodes.values().forEach(node -> {
       node.disk().become(DiskConditions.FAST);
+      node.disk().thaw();
       node.crashAfterSending(Node.NEVER);
       if (node.isUp()) {
         node.resume();

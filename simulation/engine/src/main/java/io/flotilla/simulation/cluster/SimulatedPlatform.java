@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -163,6 +164,11 @@ final class SimulatedPlatform implements Platform {
   }
 
   @Override
+  public CompletionStage<?> probeDisk() {
+    return machine.disk().probe();
+  }
+
+  @Override
   public OptionalLong recordRoomBytes() {
     return OptionalLong.of(machine.disk().records().roomBytes());
   }
@@ -177,7 +183,7 @@ final class SimulatedPlatform implements Platform {
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
         () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), false, networkOf(replica), disk::read, disk::find,
         new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
-        Optional.of(replica.pulses()), machine.clock(),
+        Optional.of(replica.pulses()), replica.watchdog(), replica.onRoleChange(), machine.clock(),
         world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * "A leader steps down if an election timeout elapses without a successful round of heartbeats to a majority" (thesis §6.2). It does not step
- * down while a majority answers. The leader itself counts towards that majority.
+ * down while a majority answers. The leader itself counts towards that majority, and a pulse counts as an answer.
  */
 public final class CheckQuorum implements Law {
   private record Term(PeerId leader, long term) {}
@@ -48,8 +48,8 @@ public final class CheckQuorum implements Law {
   }
 
   private static boolean hasHeard(Stepped stepped, Map<PeerId, Long> heard) {
-    long limit = stepped.after().settings().electionTimeoutMax().toNanos();
+    long limit = stepped.patience(stepped.after().settings().electionTimeoutMax()).toNanos();
     return stepped.isQuorum(stepped.before().log().membership(), voter -> voter.equals(stepped.peer())
-        || (heard.containsKey(voter) && stepped.nowNanos() - heard.get(voter) <= limit));
+        || (heard.containsKey(voter) && stepped.silenceOf(voter, heard.get(voter)) <= limit));
   }
 }

@@ -4,6 +4,7 @@ import io.flotilla.raft.Effect;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
+import io.flotilla.raft.RaftSettings;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Timer;
@@ -19,7 +20,8 @@ import java.util.Set;
  * A follower restarts its election timer when it hears from the current leader or grants a vote, and for no other message: "If election timeout
  * elapses without receiving AppendEntries RPC from current leader or granting vote to candidate: convert to candidate" (Figure 2).
  *
- * <p>A leader has timers for its heartbeats and its quorum. Every other server has an election timer. It restarts with each election, "to reduce
+ * <p>A leader has timers for its quorum and, unless it rests, for its heartbeats.
+ * Every other server has an election timer. It restarts with each election, "to reduce
  * the likelihood of another split vote" (§5.2), and with a granted vote, so that the candidate has time to win.
  */
 public final class ElectionTimers implements Law {
@@ -46,7 +48,8 @@ public final class ElectionTimers implements Law {
         default -> { }
       }
     }
-    Law.require(timers.containsAll(stepped.after().role() instanceof Role.Leader ? OF_LEADERS : OF_OTHERS),
+    Set<Timer> ofLeader = stepped.after().liveness().isResting() ? Set.of(Timer.CHECK_QUORUM) : OF_LEADERS;
+    Law.require(timers.containsAll(stepped.after().role() instanceof Role.Leader ? ofLeader : OF_OTHERS),
         "Election timers: %s is %s, but only has the timers %s", stepped.peer(), stepped.after().role().label(), timers);
     checkBegun(stepped);
     checkRemaining(stepped);
@@ -71,12 +74,14 @@ public final class ElectionTimers implements Law {
    * from the leader.
    */
   private static void checkRemaining(Stepped stepped) {
-    boolean waits = stepped.fired(Timer.ELECTION) && !stepped.peer().isWitness()
+    boolean waits = stepped.fired(Timer.ELECTION) && !stepped.peer().isWitness() && !stepped.after().isStalled()
         && stepped.after().log().membership().isVoter(stepped.peer());
     if (waits && stepped.after().role() instanceof Role.Follower follower && follower.incoming().isEmpty()
         && follower.heardLeaderNanos().isPresent()) {
-      Duration elapsed = Duration.ofNanos(stepped.nowNanos() - follower.heardLeaderNanos().get());
-      Duration longest = stepped.after().settings().electionTimeoutMax().minus(elapsed);
+      RaftSettings settings = stepped.after().settings();
+      Duration elapsed = Duration.ofNanos(stepped.silenceOf(follower.leaderId().orElse(stepped.peer()), follower.heardLeaderNanos().get()));
+      Duration range = settings.electionTimeoutMax().minus(settings.electionTimeoutMin());
+      Duration longest = stepped.patience(settings.electionTimeoutMin()).plus(range).minus(elapsed);
       Law.require(!stepped.hasEffect(effect -> isReset(effect) && ((Effect.SetTimer) effect).max().compareTo(longest) > 0),
           "Election timers: %s heard its leader %s ago, and waits longer than %s for it", stepped.peer(), elapsed, longest);
     }

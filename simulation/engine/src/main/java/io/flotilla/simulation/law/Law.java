@@ -10,6 +10,7 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
 import io.flotilla.raft.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,17 @@ public interface Law {
     /** Whether a quorum satisfies {@code counts}, given the nodes that were declared lost to this replica. */
     boolean isQuorum(Membership membership, Predicate<PeerId> counts) {
       return Law.isQuorum(membership, after().lostNodes(), counts);
+    }
+
+    /** The time since the replica's last message or pulse from this peer. */
+    long silenceOf(PeerId other, long heardNanos) {
+      return nowNanos - Math.max(heardNanos, before.observed().pulsedNanos().getOrDefault(other.node(), heardNanos));
+    }
+
+    /** How long the replica waits for others: this timeout, or twice the longest one for 10 s after its own pause. */
+    Duration patience(Duration timeout) {
+      boolean hasPaused = before.observed().pausedNanos().stream().anyMatch(end -> Duration.ofNanos(nowNanos - end).toSeconds() < 10);
+      return hasPaused ? before.settings().electionTimeoutMax().multipliedBy(2) : timeout;
     }
 
     boolean becomesLeader() {

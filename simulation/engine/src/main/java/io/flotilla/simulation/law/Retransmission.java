@@ -59,7 +59,7 @@ public final class Retransmission implements Law {
       own.movedNanos.put(sent.to(), stepped.nowNanos());
     }
     noteAnswer(stepped, leader, own);
-    if (stepped.fired(Timer.HEARTBEAT)) {
+    if (stepped.fired(Timer.HEARTBEAT) && !stepped.after().liveness().isResting()) {
       checkRetried(stepped, leader, own);
     }
   }

@@ -64,6 +64,7 @@ public final class Disk {
   private boolean failed;
   private Runnable onFailure = () -> { };
   private long crashes;
+  private CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
   /** A snapshot on the disk. */
   record SavedSnapshot(SnapshotMetadata metadata, Records.Stored header, byte[] content, Optional<SimulatedFolder> folder) {}
@@ -89,6 +90,38 @@ public final class Disk {
   public void become(DiskConditions now) {
     world.event("disk of %s: %s", name, now);
     conditions = now;
+  }
+
+  /** From now on, no task finishes until {@link #thaw}, even if the node restarts. */
+  public void freeze() {
+    if (thawed.isDone()) {
+      world.event("disk of %s hangs", name);
+      thawed = new CompletableFuture<>();
+    }
+  }
+
+  public void thaw() {
+    if (!thawed.isDone()) {
+      world.event("disk of %s works again", name);
+      thawed.complete(null);
+    }
+  }
+
+  /** Completes after the time of the slowest write. It does not wait for other tasks, because it has its own file. */
+  public CompletableFuture<?> probe() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    afterDelayAndThaw(conditions.write().max().toNanos(), () -> done.complete(null));
+    return done;
+  }
+
+  private void afterDelayAndThaw(long delayNanos, Runnable action) {
+    world.after(Duration.ofNanos(delayNanos), () -> {
+      if (thawed.isDone()) {
+        action.run();
+      } else {
+        var _ = thawed.thenRun(() -> afterDelayAndThaw(0, action));
+      }
+    });
   }
 
   /** What a replica would find if its node crashed now and lost every write that is not acknowledged. */
@@ -249,7 +282,7 @@ public final class Disk {
   private void doNextLater() {
     long before = crashes;
     Delay delay = tasks.getFirst().isWrite ? conditions.write() : conditions.read();
-    world.after(Duration.ofNanos(delay.nanos(random)), () -> {
+    afterDelayAndThaw(delay.nanos(random), () -> {
       if (crashes == before) {
         doNext();
       }
