@@ -36,6 +36,11 @@ public final class NodeBudget {
     return freeStateBytes() == 0 && !isRoomComing();
   }
 
+  /** Whether a large command does not fit. A leader refuses what would exceed the limit, so the state rarely reaches it. */
+  public boolean isNearlyFull() {
+    return freeStateBytes() < Math.min(settings.maxCommandBytes(), settings.maxStateBytes() / 8) && !isRoomComing();
+  }
+
   private boolean isRoomComing() {
     return frozenBytes.get() > 0 || areTreesTooLarge();
   }

@@ -49,6 +49,7 @@ public final class WatchedPart {
   private final Consumer<WatchedPart> onClose;
   private final Set<Operation> unfinished = ConcurrentHashMap.newKeySet();
   private volatile Health health = Health.PROMPT;
+  private volatile Optional<Long> stalledNanos = Optional.empty();
   private volatile Optional<Supplier<CompletionStage<?>>> probe = Optional.empty();
   // Only the watchdog's tick uses these.
   private CompletableFuture<?> latestProbe = CompletableFuture.completedFuture(null);
@@ -75,6 +76,11 @@ public final class WatchedPart {
   /** As of the watchdog's latest tick. */
   public Health health() {
     return health;
+  }
+
+  /** The time since the last tick at which the part was stalled. Empty if it never was. */
+  public Optional<Duration> sinceStall() {
+    return stalledNanos.map(nanos -> Duration.ofNanos(clock.getAsLong() - nanos));
   }
 
   public Operation begin() {
@@ -113,6 +119,9 @@ public final class WatchedPart {
       LOG.warn("{}: {} is stalled: an operation has not finished for {} ms", node, name, millis(oldestNanos));
     } else if (!isStalled && health == Health.STALLED) {
       LOG.warn("{}: {} works again, after {} ms", node, name, millis(waitedNanos));
+    }
+    if (isStalled) {
+      stalledNanos = Optional.of(nowNanos);
     }
     waitedNanos = oldestNanos;
     Health unlessStalled = nowNanos < slowUntilNanos ? Health.SLOW : Health.PROMPT;
