@@ -44,7 +44,7 @@ record LogSettings(Format format, Optional<Threshold> level) {
       return; // An application that runs a node has its own backend.
     }
     level.ifPresent(threshold -> root.setLevel(Level.valueOf(threshold.name())));
-    root.iteratorForAppenders().forEachRemaining(appender -> {
+    QueuedAppender.targetsOf(root).forEach(appender -> {
       if (format == Format.JSON && appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
         stream.setEncoder(new JsonLines());
       }

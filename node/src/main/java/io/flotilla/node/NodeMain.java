@@ -94,12 +94,20 @@ public final class NodeMain implements Callable<Integer> {
   /** The same for a node that has these services in addition to Flotilla's own. */
   public static int runWith(List<ServiceFrontend.Factory> services, String... args) {
     NodeMain main = new NodeMain(services);
-    CommandLine command = withConventions(new CommandLine(main), new CommandLine.RunLast());
+    CommandLine command = withConventions(new CommandLine(main), NodeMain::executeWithQueuedLog);
     CommandLine.IParameterExceptionHandler withUsage = command.getParameterExceptionHandler();
     command.setParameterExceptionHandler((wrong, given) -> main.logsJson
         ? main.fail(wrong.getMessage(), CommandLine.ExitCode.USAGE)
         : withUsage.handleParseException(wrong, given));
     return command.execute(args);
+  }
+
+  private static int executeWithQueuedLog(CommandLine.ParseResult parsed) {
+    if (!parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested()) {
+      ProcessLog.install();
+      parsed.commandSpec().commandLine().setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** Makes a command line read paths as {@link UserPaths} does, write UTF-8 in every locale, and end if its output cannot be written. */

@@ -64,6 +64,7 @@ final class NodeRun {
     Optional<Failure> failure = running.end().join();
     if (!running.hasStopped()) {
       LOG.error("{} did not stop within {} s, so the process exits", node.self().id(), RunningNode.STOP_LIMIT.toSeconds());
+      ProcessLog.flush();
       Runtime.getRuntime().halt(1);
     }
     return failure;

@@ -70,6 +70,9 @@ final class NodeWiring {
   /** Starts everything except the REST API. */
   NodeWiring(ActorContext<?> guardian, NodeSettings settings, FolderLevel folder, ActorRef<HostCommand> host) {
     system = guardian.getSystem();
+    // After a signal, the JVM ends as soon as the actor system has stopped.
+    system.classicSystem().registerOnTermination((Runnable) ProcessLog::flush);
+    ProcessLog.bindTo(metrics);
     watchLoops();
     Optional<NodeLinks> links = settings.links().map(on -> openLinks(settings.self(), on));
     core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft(), links), settings.core());

@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /** Logs logins, refusals, backups and administrative changes as JSON, without tokens, queries and bodies. Thread-safe. */
 public final class AuditLog {
-  private static final Logger LOG = LoggerFactory.getLogger("flotilla.audit");
+  public static final String LOGGER = "flotilla.audit";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
   /** A user may put a whole token where its id belongs. */
   private static final Pattern SECRET = Pattern.compile("\\p{XDigit}{32,}");
   private static final int MAX_PATH_LENGTH = 256;
