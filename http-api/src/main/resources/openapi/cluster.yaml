@@ -525,7 +525,17 @@ components:
         shards: {type: integer, description: The number of shards that these groups serve.}
         neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
         zone: {type: string, description: Empty if it has none.}
+        conditions:
+          type: array
+          description: What is wrong with a node that runs. Below level 5, only the responding node reports any.
+          items: {$ref: '#/components/schemas/NodeCondition'}
         witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes omit the field.'}
+    NodeCondition:
+      type: object
+      required: [kind, text]
+      properties:
+        kind: {type: string, description: '`stalled_disk`, `stalled_files_disk`, `stalled_state_machine`, `full_disk` or `full_store`.'}
+        text: {type: string}
     Upgrade:
       type: object
       required: [level, highestLevel, finished, next, nodes, groups]

@@ -4,6 +4,7 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.placement.PlanStep;
+import io.flotilla.cluster.placement.Tolerance;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gauges of what the planner sees. Only the node with the active planner has them. Otherwise an alert could fire on outdated values. */
@@ -39,6 +41,7 @@ public final class PlacementGauges {
     add(registry, "node.state", "1 for the state that a node is in", overview -> overview.survey().registry().currentNodes().stream()
         .map(node -> Row.of(Tags.of("node", node.id(),
             "state", overview.survey().labelOf(node, reachability.isReachable(node.address()), chunks)), 1)));
+    add(registry, "node.needed", "groups that would have no majority without a working node", PlacementGauges::neededNodes);
     add(registry, "node.free.bytes", "how much more state a node can take; 0 if its disk is full",
         overview -> overview.survey().reports().entrySet().stream().map(node -> Row.of(Tags.of("node", node.getKey()), node.getValue().freeBytes())));
   }
@@ -49,6 +52,13 @@ public final class PlacementGauges {
         registry -> Background.watch("The count of chunks", meter.measure(registry).thenAccept(measured -> chunks = measured)),
         () -> chunks = ChunkSurvey.UNKNOWN);
     gauges.forEach((gauge, rows) -> gauge.register(overview.stream().flatMap(rows).toList(), true));
+  }
+
+  private static Stream<Row<?>> neededNodes(Overview overview) {
+    Map<String, Long> counts = groups(overview).map(group -> Tolerance.of(overview.survey(), group))
+        .flatMap(group -> group.upToDate().stream().filter(group::needs))
+        .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    return overview.survey().reports().keySet().stream().map(node -> Row.of(Tags.of("node", node), counts.getOrDefault(node, 0L)));
   }
 
   private static boolean hasDrain(Registry registry) {

@@ -1,17 +1,20 @@
 package io.flotilla.node;
 
 import io.flotilla.cluster.Asks;
-import io.flotilla.cluster.Contact;
-import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -28,22 +31,26 @@ final class Handover {
   private Handover() {}
 
   /** Always completes successfully, because the node can also stop without a handover. */
-  static CompletionStage<Done> run(ActorSystem<?> system, NodeActors actors, ClusterAdmin admin, Contact self) {
-    return admin.groups().thenCompose(groups -> Asks.gather(groups.stream().flatMap(group -> successor(group, self.id()).stream()
-        .map(node -> transfer(system, actors.replica(self.address(), group.id()), node)))))
+  static CompletionStage<Done> run(NodeContext node, ClusterAdmin admin) {
+    return admin.groups()
+        .thenCombine(NodeHealth.of(node).survey(node.directory().latest().addresses().keySet()), (groups, conditions) ->
+            groups.stream().flatMap(group -> successor(group, node.self().id(), conditions).stream()
+                .map(next -> transfer(node.system(), node.localReplica(group.id()), next))))
+        .thenCompose(Asks::gather)
         .toCompletableFuture().orTimeout(LIMIT_MILLIS, TimeUnit.MILLISECONDS).handle((_, _) -> Done.getInstance());
   }
 
   /**
-   * The data voter with the longest log, because it has the least to catch up. Ties are broken by a hash of group and node. Otherwise one node would
+   * The working data voter with the longest log, because it has the least to catch up. Ties are broken by a hash of group and node. Otherwise one node would
    * lead nearly all groups after a rolling restart.
    */
-  static Optional<String> successor(GroupView group, String self) {
+  static Optional<String> successor(GroupView group, String self, Map<String, List<NodeCondition>> conditions) {
     if (!group.leader().equals(Optional.of(self))) {
       return Optional.empty();
     }
     return group.replicas().stream().filter(replica -> !replica.node().equals(self) && group.voters().contains(replica.node()))
         .filter(replica -> !PeerId.isWitness(replica.node()))
+        .filter(replica -> conditions.getOrDefault(replica.node(), List.of()).stream().noneMatch(found -> found.stalls(group.id())))
         .max(Comparator.comparingLong(ReplicaView::lastIndex)
             .thenComparingInt(replica -> MurmurHash3.stringHashing().hash(group.id() + replica.node())))
         .map(ReplicaView::node);

@@ -12,6 +12,7 @@ import io.flotilla.cluster.links.LinkProtocol;
 import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
@@ -29,6 +30,7 @@ import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.metrics.GaugeRefresh;
+import io.flotilla.metrics.HealthMetrics;
 import io.flotilla.metrics.LinkGauge;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
@@ -37,6 +39,7 @@ import io.flotilla.metrics.ReachabilityGauge;
 import io.flotilla.node.link.LinkSettings;
 import io.flotilla.node.link.NodeLinks;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
 import io.micrometer.core.instrument.Timer;
@@ -55,6 +58,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.LoggerFactory;
 
 /** Puts a real node together: its {@link NodeCore}, its services, and what only a process has, such as the REST API and metrics. */
 final class NodeWiring {
@@ -87,10 +91,11 @@ final class NodeWiring {
     credentials = access.credentials();
     add(access.started());
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
+    reportHealth(node);
+    Chronicler.start(core, BuildInfo.version());
     core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
-    node.spawn(Chronicler.create(node, core.reachability(), BuildInfo.version()), Chronicler.NAME);
     SpaceReclaimer.of(node).orElseThrow().start();
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
@@ -98,7 +103,7 @@ final class NodeWiring {
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
     Certificates.watch(system, settings, metrics);
     onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
-        () -> Handover.run(system, node.actors(), running.admin(), node.self()));
+        () -> Handover.run(node, running.admin()));
     links.ifPresent(on -> onStop(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-links", on::close));
     SilentStop.register(system);
   }
@@ -107,6 +112,19 @@ final class NodeWiring {
     Timer lag = Timer.builder("flotilla.loop.lag")
         .description("Samples of the time for which an actor has waited for its event loop").register(metrics);
     LoopWatch.start(system, nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
+  }
+
+  private void reportHealth(NodeContext node) {
+    NodeHealth.of(node).startExchange(core.reachability());
+    HealthMetrics health = new HealthMetrics(metrics, NodeHealth.of(node));
+    core.onRoleChange((_, change) -> health.onRoleChange(change.reason()));
+    SlowSyncs slow = new SlowSyncs();
+    RocksPersistence.get(system).reportSyncsTo(nanos -> {
+      health.onSynced(nanos);
+      // No warning, because a busy machine also has such syncs. The watchdog warns of a stall.
+      slow.onSynced(nanos, System.nanoTime())
+          .ifPresent(line -> LoggerFactory.getLogger(SlowSyncs.class).info("{}: {}", node.self().id(), line));
+    });
   }
 
   private NodeLinks openLinks(Contact self, LinkSettings settings) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
-    footer = {"", "Exit status: 0 all nodes are running, 1 some are not, 2 wrong usage."})
+    footer = {"", "Exit status: 0 all nodes are running, 1 some are down, stalled or full, 2 wrong usage."})
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
   private static final Endpoints.Request BACKUP = Endpoints.Request.get("/v1/backup/state");
@@ -127,33 +127,32 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int show(List<Row> nodes, Optional<JsonNode> cluster, boolean withGroups) {
     PrintWriter out = spec.commandLine().getOut();
+    HealthStatus health = HealthStatus.of(cluster);
     if (json) {
       out.println(toJson(nodes, cluster));
     } else {
       Tables table = new Tables("NODE", "STATE", "PID", "URL");
-      nodes.forEach(node -> table.row(node.id, node.isRunning ? "runs" : "down", node.pid.map(Object::toString).orElse("-"), node.url));
+      nodes.forEach(node -> table.row(node.id, node.isRunning ? health.stateOf(node.id) : "down",
+          node.pid.map(Object::toString).orElse("-"), node.url));
       table.print(out);
       FileStoreStart.describe(nodes.stream().flatMap(node -> node.s3.stream()).toList()).ifPresent(out::println);
       if (withGroups) {
         printGroups(cluster);
       }
     }
-    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) ? 0 : 1;
+    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) && !health.hasSickNode() ? 0 : 1;
   }
 
   private void printGroups(Optional<JsonNode> groups) {
     PrintWriter out = spec.commandLine().getOut();
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node responds, so the groups are unknown."));
-    groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
+    if (groups.isPresent() && !groups.get().path("groups").isEmpty()) {
+      out.println();
+      HealthStatus.of(groups).lines().forEach(out::println);
+    }
     groups.map(found -> found.get("links")).flatMap(LinkStatus::describe).ifPresent(out::println);
     groups.map(found -> found.get("backup")).map(BackupStatus::describe).ifPresent(out::println);
-  }
-
-  private static String tolerance(JsonNode nodes) {
-    List<String> needed = nodes.valueStream().filter(node -> !node.path("neededBy").isEmpty())
-        .map(node -> "%s is needed for the majority of %s.".formatted(node.path("id").asText(), Tables.list(node.path("neededBy")))).toList();
-    return needed.isEmpty() ? "You can lose any one node." : String.join(System.lineSeparator(), needed);
   }
 
   private static ObjectNode toJson(List<Row> rows, Optional<JsonNode> groups) {
@@ -163,6 +162,10 @@ public final class StatusCommand implements Callable<Integer> {
       ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
       if (NodeIds.isWitness(row.id)) {
         entry.put("witness", true);
+      }
+      JsonNode conditions = HealthStatus.of(groups).conditionsOf(row.id);
+      if (!conditions.isEmpty()) {
+        entry.set("conditions", conditions);
       }
       row.pid.ifPresent(pid -> entry.put("pid", pid));
       row.s3.ifPresent(url -> entry.put("s3", url));

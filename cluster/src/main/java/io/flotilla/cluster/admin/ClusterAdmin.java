@@ -1,5 +1,6 @@
 package io.flotilla.cluster.admin;
 
+import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.raft.Failover;
@@ -54,12 +55,20 @@ public interface ClusterAdmin {
    * @param shards the number of shards in the groups of its replicas
    * @param neededBy the groups that have no majority without it now
    * @param zone empty if it has none
+   * @param conditions empty if it is healthy, or cannot be asked
    */
   record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy,
-      String zone) {
+      String zone, List<ConditionView> conditions) {
 
     public boolean isWitness() {
       return PeerId.isWitness(id);
+    }
+  }
+
+  /** A {@link NodeCondition} for operators. */
+  record ConditionView(String kind, String text) {
+    static ConditionView of(NodeCondition condition) {
+      return new ConditionView(condition.kind().label(), condition.text());
     }
   }
 
@@ -123,6 +132,15 @@ public interface ClusterAdmin {
 
     public boolean ready() {
       return reasons.isEmpty();
+    }
+
+    /**
+     * Stalls replace the other reasons, which are mostly their symptoms. A full node stays ready. Otherwise it could not
+     * be restarted with a larger disk or heap, because a rolling restart waits for the other nodes.
+     */
+    Readiness withConditions(List<NodeCondition> conditions) {
+      List<String> stalls = conditions.stream().filter(NodeCondition::isStall).map(NodeCondition::text).toList();
+      return stalls.isEmpty() ? this : new Readiness(stalls, groupsWithoutLeader, false, groupsToRepair, isRemoved);
     }
 
     /** Adds the reasons of the services. They count only once the replicas are ready, because they mostly wait for those. */

@@ -6,6 +6,8 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.health.ClusterHealth;
+import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -64,12 +67,13 @@ public final class RegistryAdmin implements ClusterAdmin {
   private final Reachability reachability;
   /** By group, the last failure of its state machine on this node. */
   private final Function<String, Optional<String>> lastFailures;
+  private final ClusterHealth health;
   /** Whether the cluster is known to have left level 1. A level never falls. */
   private volatile boolean isRaised;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
       ActorRef<GroupManager.Command> manager, Reachability reachability, RaftClock clock,
-      Function<String, Optional<String>> lastFailures) {
+      Function<String, Optional<String>> lastFailures, ClusterHealth health) {
     this.system = system;
     this.directory = directory;
     this.actors = actors;
@@ -82,6 +86,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.manager = manager;
     this.reachability = reachability;
     this.lastFailures = lastFailures;
+    this.health = health;
   }
 
   private RegistryAdmin(RegistryAdmin other, OptionalLong asOf) {
@@ -97,6 +102,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.manager = other.manager;
     this.reachability = other.reachability;
     this.lastFailures = other.lastFailures;
+    this.health = other.health;
   }
 
   @Override
@@ -114,7 +120,9 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<List<NodeView>> nodes() {
-    return latest().thenCompose(registry -> tolerances(registry).thenApply(tolerances -> nodeViews(registry, tolerances)));
+    return latest().thenCompose(registry -> tolerances(registry).thenCombine(
+        health.survey(registry.currentNodes().stream().map(NodeEntry::id).toList()),
+        (tolerances, conditions) -> nodeViews(registry, tolerances, conditions)));
   }
 
   private String addressOf(NodeEntry node) {
@@ -279,7 +287,8 @@ public final class RegistryAdmin implements ClusterAdmin {
   public CompletionStage<Readiness> readiness() {
     return Asks.<GroupManager.Command, GroupManager.Hosted>maybeAsk(system, manager, GroupManager.GetHosted::new, STATUS_LIMIT)
         .thenCompose(hosted -> hosted.map(this::readiness)
-            .orElseGet(() -> completed(new Readiness(List.of("this node is too busy to report on its replicas")))));
+            .orElseGet(() -> completed(new Readiness(List.of("this node is too busy to report on its replicas")))))
+        .thenApply(replicas -> replicas.withConditions(health.conditions()));
   }
 
   private CompletionStage<Readiness> readiness(GroupManager.Hosted hosted) {
@@ -320,6 +329,11 @@ public final class RegistryAdmin implements ClusterAdmin {
     if (leader.equals(target.node())) {
       return completed(new AdminReply.Done());
     }
+    return health.obstacleToLead(groupId, target.node()).thenCompose(obstacle ->
+        obstacle.isPresent() ? new AdminReply.Conflict(obstacle.get()).now() : askToTransfer(groupId, leader, target));
+  }
+
+  private CompletionStage<AdminReply> askToTransfer(String groupId, String leader, PeerId target) {
     return replica(leader, groupId)
         .map(peer -> Asks.<RaftPeer.Command, ChangeOutcome>ask(system, peer,
             replyTo -> new RaftPeer.TransferLeadership(target, replyTo), TRANSFER_LIMIT))
@@ -403,13 +417,14 @@ public final class RegistryAdmin implements ClusterAdmin {
         List.copyOf(members.learners()), replicas, group.pinned());
   }
 
-  private List<NodeView> nodeViews(Registry registry, List<Tolerance> tolerances) {
+  private List<NodeView> nodeViews(Registry registry, List<Tolerance> tolerances, Map<String, List<NodeCondition>> conditions) {
     return registry.currentNodes().stream().map(node -> {
       List<String> groups = registry.groupsOn(node.id());
       String state = reachability.isReachable(addressOf(node)) ? "up" : "unreachable";
       return new NodeView(node.id(), addressOf(node), node.http(), state, groups,
           groups.stream().mapToInt(registry.shards()::countOf).sum(),
-          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList(), node.zone());
+          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList(), node.zone(),
+          conditions.get(node.id()).stream().map(ConditionView::of).toList());
     }).toList();
   }
 

@@ -3,7 +3,11 @@ package io.flotilla.cluster.history;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeCore;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
+import io.flotilla.raft.Effect;
+import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
@@ -12,7 +16,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The actor that keeps the events of one node. It looks every two seconds, so it can miss a shorter term. */
+/** The actor that keeps the events of one node. It looks every two seconds, so it can miss a shorter term of another node. */
 public final class Chronicler {
   /** The actor's name under the user guardian. */
   public static final String NAME = "chronicler";
@@ -32,6 +36,8 @@ public final class Chronicler {
 
   private record Reported(ReplicaStatus status) implements Command {}
 
+  private record RoleChanged(String groupId, Effect.RoleChanged change) implements Command {}
+
   private final NodeContext node;
   private final Reachability reachability;
   private final String version;
@@ -48,7 +54,13 @@ public final class Chronicler {
     this.startNanos = node.clock().nanos();
   }
 
-  public static Behavior<Command> create(NodeContext node, Reachability reachability, String version) {
+  /** Call this before the replicas start. */
+  public static void start(NodeCore core, String version) {
+    ActorRef<Command> chronicler = core.context().spawn(create(core.context(), core.reachability(), version), NAME);
+    core.onRoleChange((groupId, change) -> chronicler.tell(new RoleChanged(groupId, change)));
+  }
+
+  private static Behavior<Command> create(NodeContext node, Reachability reachability, String version) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
       timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
       ActorRef<ReplicaStatus> reports = context.messageAdapter(ReplicaStatus.class, Reported::new);
@@ -61,6 +73,8 @@ public final class Chronicler {
       case Tick _ -> look();
       case Reported(var status) ->
           status.leaderId().ifPresent(leader -> log.onLeader(status.groupId(), leader.node(), status.term()));
+      case RoleChanged(var groupId, var change) ->
+          log.onOwnRole(groupId, change.role() instanceof Role.Leader, change.term(), change.reason());
       case GetEvents(var replyTo) -> replyTo.tell(new OfNode(node.self().id(), version, uptimeMillis(), log.events()));
     }
     return Behaviors.same();
@@ -69,6 +83,7 @@ public final class Chronicler {
   private void look() {
     ClusterView view = node.directory().latest();
     log.onView(view, reachability);
+    log.onConditions(NodeHealth.of(node).conditions());
     view.members().forEach((group, nodes) -> {
       if (nodes.contains(node.self().id())) {
         node.localReplica(group).tell(new RaftPeer.GetStatus(reports));

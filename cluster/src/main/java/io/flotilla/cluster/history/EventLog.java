@@ -2,7 +2,9 @@ package io.flotilla.cluster.history;
 
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.raft.RoleReason;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,19 +12,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Compares what one node sees with what it saw before, and keeps the latest differences. */
 final class EventLog {
   static final int MAX_EVENTS = 50;
+  /** Separates an event from its reason. */
+  static final String BECAUSE = ", because ";
+  private static final Logger LOG = LoggerFactory.getLogger(Chronicler.class);
 
+  private final String self;
   private final LongSupplier clockMillis;
   private final Deque<Event> events = new ArrayDeque<>();
   private final Map<String, Long> terms = new HashMap<>();
   /** A node is missing until it has answered once. Otherwise each start would report all other nodes as failed. */
   private final Map<String, Boolean> answers = new HashMap<>();
+  /** The terms of the groups that this node leads. */
+  private final Map<String, Long> ledTerms = new HashMap<>();
+  private List<NodeCondition> conditions = List.of();
   private ClusterView view = ClusterView.EMPTY;
 
   EventLog(String self, LongSupplier clockMillis) {
+    this.self = self;
     this.clockMillis = clockMillis;
     add(Event.Kind.START, self + " has started");
   }
@@ -33,10 +45,39 @@ final class EventLog {
 
   /** The first leader that the node sees is no event, because it may have been elected long before the node started. */
   void onLeader(String group, String leader, long term) {
+    maybeAddElection(group, leader, term, "");
+  }
+
+  /** Only a replica itself knows its reasons. A planned transfer is one event, which the successor adds. */
+  void onOwnRole(String group, boolean leads, long term, RoleReason reason) {
+    Long ledTerm = ledTerms.remove(group);
+    if (leads) {
+      ledTerms.put(group, term);
+      maybeAddElection(group, self, term, BECAUSE + reason.clause());
+    } else if (ledTerm != null && reason != RoleReason.TRANSFER) {
+      add(Event.Kind.ELECTION, "%s has stopped leading %s in term %s".formatted(self, group, ledTerm) + BECAUSE + reason.clause());
+    }
+  }
+
+  void onConditions(List<NodeCondition> next) {
+    next.stream().filter(found -> !conditions.contains(found)).forEach(begun -> addCondition(Event.Kind.FAILURE, begun, begun.text()));
+    conditions.stream().filter(found -> !next.contains(found)).forEach(ended ->
+        addCondition(Event.Kind.RETURN, ended, ended.part() + (ended.isFull() ? " has room again" : " works again")));
+    conditions = next;
+  }
+
+  private void addCondition(Event.Kind kind, NodeCondition condition, String text) {
+    add(kind, self + ": " + text);
+    if (condition.kind() == NodeCondition.Kind.FULL_STORE) { // The watchdog and the disk's reserve log the other kinds.
+      LOG.warn("{}: {}; its limit in memory is flotilla.raft.max-state-size", self, text);
+    }
+  }
+
+  private void maybeAddElection(String group, String leader, long term, String reason) {
     long before = terms.getOrDefault(group, term);
     terms.merge(group, term, Math::max);
     if (term > before) {
-      add(Event.Kind.ELECTION, "%s leads %s in term %s".formatted(leader, group, term));
+      add(Event.Kind.ELECTION, "%s leads %s in term %s".formatted(leader, group, term) + reason);
     }
   }
 

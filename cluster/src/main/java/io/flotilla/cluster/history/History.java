@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -61,14 +62,19 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
   private static List<Entry> merged(List<Sighting> sightings) {
     List<Entry> entries = new ArrayList<>();
     Map<String, Entry> latest = new HashMap<>();
+    // Only the winner of an election knows its reason.
+    Map<String, String> fullTexts = sightings.stream().map(sighting -> sighting.event.text())
+        .filter(text -> text.contains(EventLog.BECAUSE))
+        .collect(Collectors.toMap(text -> text.substring(0, text.indexOf(EventLog.BECAUSE)), text -> text, (first, _) -> first));
     for (Sighting sighting : sightings) {
       Event event = sighting.event;
-      if (!latest.containsKey(event.text()) || !isSame(latest.get(event.text()), sighting)) {
+      String text = fullTexts.getOrDefault(event.text(), event.text());
+      if (!latest.containsKey(text) || !isSame(latest.get(text), sighting)) {
         String kind = event.kind().name().toLowerCase(Locale.ROOT);
-        entries.add(new Entry(event.timeMillis(), kind, event.text(), new TreeSet<>()));
-        latest.put(event.text(), entries.getLast());
+        entries.add(new Entry(event.timeMillis(), kind, text, new TreeSet<>()));
+        latest.put(text, entries.getLast());
       }
-      latest.get(event.text()).seenBy.add(sighting.node);
+      latest.get(text).seenBy.add(sighting.node);
     }
     return entries;
   }

@@ -11,6 +11,7 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPeer;
@@ -35,12 +36,12 @@ public final class NodeContext {
   private final GroupClient groups;
   private final FolderLevel folder;
   private final ServiceList services;
-  private final Watchdog watchdog;
+  private final NodeHealth health;
   private final ClientAdmission admission = new ClientAdmission();
   private final Optional<SpaceReclaimer> reclaimer;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      FolderLevel folder, ServiceList services, Watchdog watchdog) {
+      FolderLevel folder, ServiceList services, Watchdog watchdog, NodeBudget budget) {
     this.platform = platform;
     this.self = self;
     this.directory = directory;
@@ -48,7 +49,7 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
-    this.watchdog = watchdog;
+    this.health = new NodeHealth(this, watchdog, budget);
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
   }
 
@@ -124,8 +125,8 @@ public final class NodeContext {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
   }
 
-  Watchdog watchdog() {
-    return watchdog;
+  NodeHealth health() {
+    return health;
   }
 
   Optional<SpaceReclaimer> reclaimer() {

@@ -99,11 +99,12 @@ public final class NodeCore {
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
+    budget = new NodeBudget(settings.raft());
     node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(),
-        services, watchdog);
+        services, watchdog, budget);
+    onRoleChange((_, change) -> node.health().onRoleChange(change));
     followViews();
     reachability = platform.watchNodes(node, gate);
-    budget = new NodeBudget(settings.raft());
     pulses = new Pulses(settings.self().id(), (to, message) ->
         directory.latest().addressOf(to).ifPresent(address -> actors.sendToService(address, Pulses.NAME, message)));
   }
@@ -167,7 +168,7 @@ public final class NodeCore {
     add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
-        manager, reachability, node.clock(), services::lastFailureOf);
+        manager, reachability, node.clock(), services::lastFailureOf, node.health());
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
     return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);
@@ -226,7 +227,7 @@ public final class NodeCore {
 
   private void startPlanning(Consumer<Optional<Overview>> onPlan) {
     Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
-        this::freeBytes, node.clock());
+        this::freeBytes, node.health()::sinceStall, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
     node.spawnBlocking(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
         node.groups(), node.clock(), onPlan)), Planner.NAME);

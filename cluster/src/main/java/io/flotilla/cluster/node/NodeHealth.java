@@ -1,13 +1,112 @@
 package io.flotilla.cluster.node;
 
-import io.flotilla.raft.actor.Watchdog;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-/** The health of a node. */
-public final class NodeHealth {
-  private NodeHealth() {}
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.health.ClusterHealth;
+import io.flotilla.cluster.health.HealthProtocol;
+import io.flotilla.cluster.health.HealthProtocol.Conditions;
+import io.flotilla.cluster.health.HealthProtocol.GetConditions;
+import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.raft.Effect;
+import io.flotilla.raft.Health;
+import io.flotilla.raft.RoleReason;
+import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Watchdog;
+import io.flotilla.raft.actor.WatchedPart;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The one judgement of a node's health. It reads only memory, so it also answers while the disk hangs. Thread-safe. */
+public final class NodeHealth implements ClusterHealth {
+  private static final Duration ASK_LIMIT = Duration.ofMillis(800);
+
+  private final NodeContext node;
+  private final Watchdog watchdog;
+  private final NodeBudget budget;
+  private volatile Reachability others = _ -> false;
+  private volatile Optional<Long> steppedAsideNanos = Optional.empty();
+
+  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget) {
+    this.node = node;
+    this.watchdog = watchdog;
+    this.budget = budget;
+  }
+
+  public static NodeHealth of(NodeContext node) {
+    return node.health();
+  }
 
   /** A service adds its own disk to the watchdog. */
   public static Watchdog watchdogOf(NodeContext node) {
-    return node.watchdog();
+    return node.health().watchdog;
+  }
+
+  /** From now on, the node answers other nodes, and asks those that it can reach. Call this while the node starts. */
+  public void startExchange(Reachability reachability) {
+    others = reachability;
+    node.spawn(Behaviors.<GetConditions>receiveMessage(question -> {
+      question.replyTo().tell(new Conditions(conditions()));
+      return Behaviors.same();
+    }), HealthProtocol.NAME);
+  }
+
+  @Override
+  public List<NodeCondition> conditions() {
+    List<NodeCondition> found = new ArrayList<>();
+    watchdog.stalledParts().forEach(part -> found.add(new NodeCondition(kindOf(part), part.name())));
+    if (!node.hasRoom()) {
+      found.add(new NodeCondition(NodeCondition.Kind.FULL_DISK, "the disk"));
+    }
+    if (budget.isNearlyFull()) {
+      found.add(new NodeCondition(NodeCondition.Kind.FULL_STORE, "the store"));
+    }
+    return List.copyOf(found);
+  }
+
+  private static NodeCondition.Kind kindOf(WatchedPart stalled) {
+    return switch (stalled.kind()) {
+      case DISK -> NodeCondition.Kind.STALLED_DISK;
+      case FILES -> NodeCondition.Kind.STALLED_FILES_DISK;
+      case STATE_MACHINE -> NodeCondition.Kind.STALLED_STATE_MACHINE;
+    };
+  }
+
+  @Override
+  public CompletionStage<List<NodeCondition>> conditionsOf(String nodeId) {
+    if (nodeId.equals(node.self().id())) {
+      return completedFuture(conditions());
+    }
+    Optional<String> address = node.directory().latest().addressOf(nodeId).filter(others::isReachable);
+    if (address.isEmpty() || node.folderLevel() < HealthProtocol.LEVEL) {
+      return completedFuture(List.of());
+    }
+    ActorRef<GetConditions> other = node.actors().service(address.get(), HealthProtocol.NAME);
+    return Asks.<GetConditions, Conditions>maybeAsk(node.system(), other, GetConditions::new, ASK_LIMIT)
+        .thenApply(answer -> answer.map(Conditions::conditions).orElse(List.of()));
+  }
+
+  /** Under load, a leader steps aside before the watchdog finds its disk stalled. */
+  void onRoleChange(Effect.RoleChanged change) {
+    if (change.reason() == RoleReason.STALLED) {
+      steppedAsideNanos = Optional.of(node.clock().nanos());
+    }
+  }
+
+  /** The time since the disk was stalled or a replica stepped aside. Zero while the disk is stalled. */
+  Optional<Duration> sinceStall() {
+    if (watchdog.disk().health() == Health.STALLED) {
+      return Optional.of(Duration.ZERO);
+    }
+    Optional<Duration> sinceStep = steppedAsideNanos.map(nanos -> Duration.ofNanos(node.clock().nanos() - nanos));
+    return Stream.concat(watchdog.disk().sinceStall().stream(), sinceStep.stream()).min(Comparator.naturalOrder());
   }
 }

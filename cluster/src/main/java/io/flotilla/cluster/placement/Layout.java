@@ -37,7 +37,7 @@ final class Layout {
 
   Layout(Survey survey) {
     this.survey = survey;
-    this.usable = survey.usableNodes();
+    this.usable = survey.usableNodes().stream().filter(node -> !survey.isStalled(node)).toList();
     survey.reports().forEach((node, report) -> freeBytes.put(node, report.freeBytes()));
     for (GroupEntry group : survey.groups()) {
       groupBytes.put(group.id(), survey.sizeBytesOf(group));

@@ -60,6 +60,9 @@ final class LeaderPlan {
   }
 
   private Action start(Balance.Move<String> move) {
+    if (Probation.appliesTo(survey.reports().get(move.to()))) {
+      return new Action.Waiting("%s was stalled less than %d min ago".formatted(move.to(), Probation.TIME.toMinutes()));
+    }
     if (!move.item().mustLeave() && survey.reports().get(move.to()).uptime().compareTo(WARM_UP) < 0) {
       return new Action.Waiting("%s started less than %d s ago".formatted(move.to(), WARM_UP.toSeconds()));
     }

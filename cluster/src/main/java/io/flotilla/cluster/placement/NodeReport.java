@@ -10,6 +10,7 @@ import java.util.SortedSet;
  * What a node reports about itself.
  *
  * @param freeBytes how much more its disk can take if its replicas may spill, and otherwise its memory; 0 if either is full
+ * @param uptime negative during the {@link Probation} after a stall
  * @param replicas by group. The node reports the first group of each service whose code it has, if necessary as
  *     {@link Replica#NONE}
  */

@@ -91,7 +91,14 @@ final class ReplicaPlan {
     changingGroups.add(group.id());
     receivers.addAll(newcomers);
     add(group, group.inForce(), group.desired(), "in progress", new Action.Waiting(newcomers.stream().findFirst()
-        .map(node -> node + (survey.answers(node) ? " is catching up" : " is silent")).orElse("the new members are not committed yet")));
+        .map(this::progressOf).orElse("the new members are not committed yet")));
+  }
+
+  private String progressOf(String newcomer) {
+    if (survey.isStalled(newcomer)) {
+      return newcomer + " has a stalled disk";
+    }
+    return newcomer + (survey.answers(newcomer) ? " is catching up" : " is silent");
   }
 
   private Optional<String> obstacleToJoin(GroupEntry group, String node) {

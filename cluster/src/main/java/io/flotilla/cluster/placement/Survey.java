@@ -49,6 +49,10 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
     return reports.containsKey(node);
   }
 
+  boolean isStalled(String node) {
+    return answers(node) && Probation.isStalled(reports.get(node));
+  }
+
   Duration silenceOf(String node) {
     return silences.getOrDefault(node, Duration.ZERO);
   }

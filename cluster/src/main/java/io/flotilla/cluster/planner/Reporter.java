@@ -7,6 +7,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.placement.NodeReport;
+import io.flotilla.cluster.placement.Probation;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
@@ -23,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -45,6 +47,7 @@ public final class Reporter {
   private final ShardMeter meter;
   private final List<String> runnableGroups;
   private final LongSupplier freeBytes;
+  private final Supplier<Optional<Duration>> sinceStall;
   private final RaftClock clock;
   private final long startedNanos;
 
@@ -53,15 +56,17 @@ public final class Reporter {
    *
    * @param kinds the kinds of groups whose code the node has
    * @param freeBytes returns {@link NodeReport#freeBytes}, and must be thread-safe
+   * @param sinceStall see {@link Probation#reportedUptime}; must be thread-safe
    */
   public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, Set<String> kinds,
-      LongSupplier freeBytes, RaftClock clock) {
+      LongSupplier freeBytes, Supplier<Optional<Duration>> sinceStall, RaftClock clock) {
     this.runnableGroups = kinds.stream().map(GroupKinds::firstGroupOf).filter(GroupKinds::isOfService).toList();
     this.self = self;
     this.directory = directory;
     this.actors = actors;
     this.meter = meter;
     this.freeBytes = freeBytes;
+    this.sinceStall = sinceStall;
     this.clock = clock;
     this.startedNanos = clock.nanos();
   }
@@ -72,9 +77,13 @@ public final class Reporter {
       ClusterView view = directory.latest();
       Background.watch("The report to the planner", replicas(context.getSystem(), view).thenCompose(replicas -> shards(view, replicas)
           .thenAccept(shards -> request.replyTo().tell(
-              new Report(self.id(), new NodeReport(freeBytes.getAsLong(), Duration.ofNanos(clock.nanos() - startedNanos), replicas), shards)))));
+              new Report(self.id(), new NodeReport(freeBytes.getAsLong(), uptime(), replicas), shards)))));
       return Behaviors.same();
     });
+  }
+
+  private Duration uptime() {
+    return Probation.reportedUptime(Duration.ofNanos(clock.nanos() - startedNanos), sinceStall.get());
   }
 
   private CompletionStage<SortedMap<String, NodeReport.Replica>> replicas(ActorSystem<?> system, ClusterView view) {

@@ -5,6 +5,7 @@ import io.flotilla.cluster.ViewChange;
 import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ViewProtocol;
+import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.links.LinkProtocol;
@@ -22,6 +23,7 @@ public final class ClusterKryo extends RecordModule {
         Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class,
         Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class,
         GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class, Chronicler.GetEvents.class,
-        Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class);
+        Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class, HealthProtocol.GetConditions.class,
+        HealthProtocol.Conditions.class);
   }
 }

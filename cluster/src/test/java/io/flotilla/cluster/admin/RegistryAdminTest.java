@@ -10,6 +10,8 @@ import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.health.ClusterHealth;
+import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
@@ -23,6 +25,7 @@ import io.flotilla.raft.machine.LeveledStateMachine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
@@ -54,6 +57,7 @@ class RegistryAdminTest {
   private volatile GroupManager.Hosted hosted;
   private volatile String folderId = "folder-n1";
   private volatile boolean isReachable;
+  private volatile Map<String, List<NodeCondition>> sick = Map.of();
   /** Empty: meta does not answer the question for its level. */
   private volatile Optional<Integer> level = Optional.of(2);
 
@@ -89,7 +93,38 @@ class RegistryAdminTest {
     GroupClient leveled = request -> Arrays.equals(request.payload(), LevelProtocol.query())
         ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
     return new RegistryAdmin(asking.system(), meta.directory, meta.actors, leveled, "n1", manager, _ -> isReachable, RaftClock.system(),
-        _ -> Optional.empty());
+        _ -> Optional.empty(), new ScriptedHealth());
+  }
+
+  private final class ScriptedHealth implements ClusterHealth {
+    @Override
+    public List<NodeCondition> conditions() {
+      return sick.getOrDefault("n1", List.of());
+    }
+
+    @Override
+    public CompletionStage<List<NodeCondition>> conditionsOf(String nodeId) {
+      return CompletableFuture.completedFuture(sick.getOrDefault(nodeId, List.of()));
+    }
+  }
+
+  @Test
+  void aStallIsTheReasonEvenIfTheManagerIsBlocked() {
+    sick = Map.of("n1",
+        List.of(new NodeCondition(NodeCondition.Kind.STALLED_DISK, "the disk"), new NodeCondition(NodeCondition.Kind.FULL_STORE, "the store")));
+    meta.testKit.stop(manager);
+    awaitWhileTimePasses(admin::readiness,
+        readiness -> assertThat(readiness.forTraffic().reasons()).containsExactly("the disk is stalled"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STALLED_DISK, the disk, true", "STALLED_STATE_MACHINE, the state machine of g1, true",
+      "STALLED_STATE_MACHINE, the state machine of big1, false", "STALLED_FILES_DISK, the disk, false", "FULL_DISK, the disk, false"})
+  void aTransferIsRefusedOnlyIfTheTargetsReplicaIsStalled(NodeCondition.Kind kind, String part, boolean isRefused) {
+    sick = Map.of("n2", List.of(new NodeCondition(kind, part)));
+    assertThat(done(admin.transferLeadership("g1", "n2")))
+        .isEqualTo(isRefused ? new AdminReply.Conflict("n2 cannot lead g1: " + part + " is stalled") : new AdminReply.Done());
+    assertThat(done(admin.nodes())).extracting(node -> node.conditions().size()).containsExactly(0, 1, 0);
   }
 
   private GroupReply levelReply() {

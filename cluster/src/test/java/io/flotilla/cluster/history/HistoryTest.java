@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.raft.RoleReason;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,6 +40,20 @@ class HistoryTest {
     log.onView(view(5, ShardMap.FIRST, "n1", "n2"), _ -> true);
 
     assertThat(log.events()).map(Event::text).containsExactly("n1 has started", "g1 has replicas on n1, n2");
+  }
+
+  @Test
+  void theReasonsOfAReplicaJoinWhatOthersHaveSeen() {
+    log.onLeader("g1", "n2", 1);
+    log.onOwnRole("g1", false, 2, RoleReason.LEADER_SILENT);
+    log.onOwnRole("g1", true, 2, RoleReason.LEADER_SILENT);
+    log.onLeader("g1", "n1", 2);
+    log.onOwnRole("g1", false, 3, RoleReason.QUORUM_LOST);
+
+    History history = History.of(List.of(seenBy("n1", log.events().toArray(Event[]::new)),
+        seenBy("n2", new Event(-1, Event.Kind.ELECTION, "n1 leads g1 in term 2"))), true);
+    assertThat(history.events()).map(History.Entry::text).containsExactlyInAnyOrder("n1 has started",
+        "n1 leads g1 in term 2, because the leader was silent", "n1 has stopped leading g1 in term 2, because no majority answered");
   }
 
   @Test

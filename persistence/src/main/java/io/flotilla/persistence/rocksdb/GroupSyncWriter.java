@@ -74,8 +74,8 @@ final class GroupSyncWriter {
     return failure;
   }
 
-  void reportSyncsTo(LongConsumer listener) {
-    onSynced = listener;
+  synchronized void reportSyncsTo(LongConsumer listener) {
+    onSynced = onSynced.andThen(listener);
   }
 
   private void writeBatch() {

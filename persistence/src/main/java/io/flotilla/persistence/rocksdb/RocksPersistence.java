@@ -95,7 +95,7 @@ public final class RocksPersistence implements Extension {
     return writer.failure();
   }
 
-  /** The listener gets the nanoseconds that each write has taken with its sync. It replaces an earlier one, and must not block. */
+  /** Adds a listener for the nanoseconds that each write has taken with its sync. It must not block. */
   public void reportSyncsTo(LongConsumer listener) {
     writer.reportSyncsTo(listener);
   }

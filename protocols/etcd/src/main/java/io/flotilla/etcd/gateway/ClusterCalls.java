@@ -1,12 +1,17 @@
 package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.store.EtcdQuery.GetMembers;
 import io.flotilla.etcd.store.EtcdReply.Members;
 import io.flotilla.etcd.wire.ClusterMessages;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmAction;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmMember;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmResponse;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmType;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateResponse;
@@ -15,7 +20,6 @@ import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListResponse;
 import io.flotilla.etcd.wire.ClusterMessages.StatusResponse;
 import io.flotilla.etcd.wire.Code;
-import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.HealthMessages.HealthCheckRequest;
 import io.flotilla.etcd.wire.HealthMessages.HealthCheckResponse;
@@ -23,7 +27,10 @@ import io.flotilla.etcd.wire.HealthMessages.ServingStatus;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.ResponseHeader;
 import io.flotilla.raft.actor.ReplicaStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -31,11 +38,15 @@ import java.util.concurrent.CompletionStage;
 /** The services Cluster, Maintenance, Auth and Health. As in etcd, most of their calls are answered even without a majority. */
 final class ClusterCalls {
   private static final EtcdError UNKNOWN_SERVICE = new EtcdError(Code.NOT_FOUND, "unknown service");
-  private static final EtcdError NO_ALARMS =
-      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "there are no alarms that could be raised");
+  private static final EtcdError CANNOT_RAISE =
+      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "a client cannot raise an alarm");
+  private static final EtcdError STILL_FULL = EtcdError.ofFlotilla(Code.FAILED_PRECONDITION,
+      "the member's disk or store is still full; the alarm ends by itself once there is room");
 
   private final GatewayContext context;
   private final NodeContext node;
+  /** The streams that watch the health, with the status that each was last sent. */
+  private final Map<Call, ServingStatus> healthWatches = new LinkedHashMap<>();
 
   ClusterCalls(GatewayContext context) {
     this.context = context;
@@ -67,14 +78,40 @@ final class ClusterCalls {
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
           replica.map(ReplicaStatus::commitIndex).orElse(0L), replica.map(ReplicaStatus::term).orElse(0L),
           replica.map(ReplicaStatus::lastApplied).orElse(0L),
-          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes, sizeBytes + node.roomBytes()));
+          errors(leader != 0), sizeBytes, sizeBytes + node.roomBytes()));
     });
   }
 
+  private List<String> errors(boolean hasLeader) {
+    List<String> errors = new ArrayList<>();
+    if (!hasLeader) {
+      errors.add(EtcdError.NO_LEADER.message());
+    }
+    if (context.replicas.isOwnFull()) {
+      errors.add("memberID:" + Replicas.memberIdOf(node.self().id()) + " alarm:NOSPACE "); // etcd's text ends with a space.
+    }
+    context.replicas.ownStall().ifPresent(stall -> errors.add(stall.message()));
+    return errors;
+  }
+
+  /** An alarm is not stored, but lasts as long as its cause. So it can be neither raised nor disarmed. */
   CompletionStage<Body> alarm(Call call, AlarmRequest request) {
-    NO_ALARMS.unless(request.action() == AlarmAction.GET || request.action() == AlarmAction.DEACTIVATE);
+    CANNOT_RAISE.unless(request.action() == AlarmAction.GET || request.action() == AlarmAction.DEACTIVATE);
     Access.Rights _ = context.rightsOf(call);
-    return header().thenApply(header -> Body.of(new Done(header)));
+    return alarms().thenCombine(header(), (alarms, header) -> {
+      if (request.action() == AlarmAction.DEACTIVATE) {
+        STILL_FULL.unless(!alarms.contains(new AlarmMember(request.memberId(), request.alarm())));
+        return Body.of(new AlarmResponse(header, List.of()));
+      }
+      return Body.of(new AlarmResponse(header,
+          alarms.stream().filter(found -> request.alarm() == AlarmType.NONE || request.alarm() == found.alarm()).toList()));
+    });
+  }
+
+  private CompletionStage<List<AlarmMember>> alarms() {
+    return context.self.adopt(NodeHealth.of(node).survey(context.replicas.members())).thenApply(conditions ->
+        conditions.keySet().stream().filter(id -> conditions.get(id).stream().anyMatch(NodeCondition::isFull)).sorted()
+            .map(id -> new AlarmMember(Replicas.memberIdOf(id), AlarmType.NOSPACE)).toList());
   }
 
   CompletionStage<Body> authenticate(AuthenticateRequest request) {
@@ -86,15 +123,34 @@ final class ClusterCalls {
     return header().thenApply(header -> Body.of(new AuthStatusResponse(header, context.access.isOn())));
   }
 
-  /** As in etcd, a node that answers is serving, with or without a leader. A stream stays open until the node stops. */
+  /** As in etcd, a node is serving even without a leader. A stalled one is not. A stream stays open until the node stops. */
   CompletionStage<Void> health(Call call, HealthCheckRequest request) {
     boolean isKnown = request.service().isEmpty();
-    Body answer = Body.of(new HealthCheckResponse(isKnown ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN));
+    ServingStatus status = isKnown ? servingStatus() : ServingStatus.SERVICE_UNKNOWN;
+    Body answer = Body.of(new HealthCheckResponse(status));
     if (call.method == Method.HEALTH_WATCH) {
+      if (isKnown) {
+        call.onEnd(_ -> healthWatches.remove(call));
+        healthWatches.put(call, status);
+      }
       return call.send(answer);
     }
     UNKNOWN_SERVICE.unless(isKnown);
     return call.finish(answer);
+  }
+
+  void onTick() {
+    if (healthWatches.isEmpty()) {
+      return;
+    }
+    ServingStatus status = servingStatus();
+    List<Call> outdated = healthWatches.keySet().stream().filter(call -> healthWatches.get(call) != status).toList();
+    healthWatches.replaceAll((_, _) -> status);
+    outdated.forEach(call -> context.self.ignoreErrors(call.send(Body.of(new HealthCheckResponse(status)))));
+  }
+
+  private ServingStatus servingStatus() {
+    return context.replicas.ownStall().isPresent() ? ServingStatus.NOT_SERVING : ServingStatus.SERVING;
   }
 
   private CompletionStage<Optional<ResponseHeader>> header() {

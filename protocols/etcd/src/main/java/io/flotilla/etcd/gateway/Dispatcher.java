@@ -209,6 +209,7 @@ final class Dispatcher {
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
     context.answers.endStalled();
     maintenance.onTick(nowNanos);
+    cluster.onTick();
     List.copyOf(watches.values()).forEach(stream -> stream.onTick(nowNanos));
     if (calls.stream().anyMatch(Dispatcher::needsLeader)) {
       leaderCheck.maybeBegin(nowNanos, () -> failAll(Dispatcher::needsLeader, EtcdError.NO_LEADER));

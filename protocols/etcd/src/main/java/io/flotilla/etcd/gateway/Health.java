@@ -21,6 +21,9 @@ public final class Health {
 
   /** Whether this node's replica answers, if one runs. It needs no other node, because a restart would not bring that back. */
   public CompletionStage<Optional<EtcdError>> checkLiveness() {
+    if (replicas.ownStall().isPresent()) { // The replica returns with its disk, and a restart would hang too.
+      return completedFuture(Optional.empty());
+    }
     return replicas.ownStatus().thenCompose(own -> own.isEmpty() || replicas.node().isWitness() ? completedFuture(Optional.empty())
         : outcomeOf(group.state(GroupRequest.Kind.STALE_QUERY)));
   }
@@ -30,10 +33,20 @@ public final class Health {
   }
 
   public CompletionStage<Optional<EtcdError>> checkLinearizableRead() {
-    return leadership.isLost() ? completedFuture(Optional.of(EtcdError.NO_LEADER)) : checkRead(GroupRequest.Kind.QUERY);
+    return leadership.isLost() ? completedFuture(Optional.of(replicas.ownStall().orElse(EtcdError.NO_LEADER)))
+        : checkRead(GroupRequest.Kind.QUERY);
+  }
+
+  /** Whether this member has the alarm {@code NOSPACE}. */
+  public boolean isFull() {
+    return replicas.isOwnFull();
   }
 
   private CompletionStage<Optional<EtcdError>> checkRead(GroupRequest.Kind kind) {
+    Optional<EtcdError> stall = replicas.ownStall();
+    if (stall.isPresent()) {
+      return completedFuture(stall);
+    }
     return outcomeOf(group.state(kind).thenAccept(state -> EtcdGroup.CLOSED.unless(!state.latestImport().isLoading())));
   }
 

@@ -6,6 +6,7 @@ import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.etcd.store.EtcdCommand.SweepNow;
 import io.flotilla.etcd.store.EtcdReply.State;
@@ -82,11 +83,17 @@ final class MaintenanceCalls {
       PeerId target = status.get().membership().voters().stream()
           .filter(voter -> Replicas.memberIdOf(voter.node()) == request.targetId() && !voter.isWitness())
           .findFirst().orElseThrow(EtcdError.BAD_TRANSFEREE::exception);
-      return context.self.adopt(context.replicas.<Effect.ChangeOutcome>ask(leader.node(),
-          replyTo -> new RaftPeer.TransferLeadership(target, replyTo), context.settings.requestTimeout()));
+      return context.self.adopt(transfer(leader, target));
     }).thenAccept(outcome -> throwUnlessDone(outcome.orElseGet(Effect.ChangeOutcome.OutcomeUnknown::new)))
         .thenCompose(_ -> context.pages.state(GroupRequest.Kind.QUERY))
         .thenCompose(state -> context.leadership.refresh(context.self).thenApply(_ -> context.done(state.revision())));
+  }
+
+  private CompletionStage<Optional<Effect.ChangeOutcome>> transfer(PeerId leader, PeerId target) {
+    return NodeHealth.of(context.node).obstacleToLead(EtcdGroup.ID, target.node()).thenCompose(obstacle -> obstacle.isPresent()
+        ? completedFuture(obstacle.<Effect.ChangeOutcome>map(Effect.ChangeOutcome.Rejected::new))
+        : context.replicas.<Effect.ChangeOutcome>ask(leader.node(),
+            replyTo -> new RaftPeer.TransferLeadership(target, replyTo), context.settings.requestTimeout()));
   }
 
   private static void throwUnlessDone(Effect.ChangeOutcome outcome) {

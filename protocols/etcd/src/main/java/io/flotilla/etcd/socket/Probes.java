@@ -56,14 +56,20 @@ final class Probes {
         .map(check -> () -> run(Map.of(name, check), head));
   }
 
-  /** Its parameter {@code exclude} names alarms, which Flotilla does not have. */
+  /** Unlike in etcd, a serializable check ignores alarms. It is a liveness probe, and a restart frees no space. */
   private CompletionStage<PlainAnswer> answerHealth(Head head) {
     boolean isSerializable = head.parameter("serializable").indexOf("true") == 0;
-    return (isSerializable ? health.checkLiveness() : health.checkLinearizableRead()).thenApply(error -> {
-      String reason = error.map(known -> known.equals(EtcdError.NO_LEADER) ? "RAFT NO LEADER" : "RANGE ERROR:" + known.message()).orElse("");
-      String json = "{\"health\":\"%s\",\"reason\":%s}".formatted(error.isEmpty(), JsonOutput.quoted(reason));
-      return new PlainAnswer(error.isEmpty() ? Code.OK : Code.UNAVAILABLE, JsonCall.CONTENT_TYPE, json);
-    });
+    boolean countsAlarm = !isSerializable && !head.parameter("exclude").contains("NOSPACE");
+    if (countsAlarm && health.isFull()) {
+      return completedFuture(healthAnswer(Optional.of("ALARM NOSPACE")));
+    }
+    return (isSerializable ? health.checkLiveness() : health.checkLinearizableRead()).thenApply(error ->
+        healthAnswer(error.map(known -> known.equals(EtcdError.NO_LEADER) ? "RAFT NO LEADER" : "RANGE ERROR:" + known.message())));
+  }
+
+  private static PlainAnswer healthAnswer(Optional<String> reason) {
+    String json = "{\"health\":\"%s\",\"reason\":%s}".formatted(reason.isEmpty(), JsonOutput.quoted(reason.orElse("")));
+    return new PlainAnswer(reason.isEmpty() ? Code.OK : Code.UNAVAILABLE, JsonCall.CONTENT_TYPE, json);
   }
 
   private static CompletionStage<PlainAnswer> run(Map<String, Check> checks, Head head) {

@@ -12,6 +12,8 @@ public final class ClusterMessages {
 
   public enum AlarmAction { GET, ACTIVATE, DEACTIVATE, UNKNOWN }
 
+  public enum AlarmType { NONE, NOSPACE, CORRUPT, UNKNOWN }
+
   public record MemberListRequest(@Field(1) boolean linearizable) implements Request {}
 
   public record Member(@Field(value = 1, name = "ID") long id, @Field(2) String name,
@@ -19,7 +21,12 @@ public final class ClusterMessages {
 
   public record MemberListResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<Member> members) {}
 
-  public record AlarmRequest(@Field(1) AlarmAction action) implements Request {}
+  public record AlarmRequest(@Field(1) AlarmAction action, @Field(value = 2, name = "memberID") long memberId,
+      @Field(3) AlarmType alarm) implements Request {}
+
+  public record AlarmMember(@Field(value = 1, name = "memberID") long memberId, @Field(2) AlarmType alarm) {}
+
+  public record AlarmResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<AlarmMember> alarms) {}
 
   public record DefragmentRequest() implements Request {}
 

@@ -1,6 +1,7 @@
 package io.flotilla.etcd.wire;
 
 import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
@@ -76,7 +77,7 @@ public enum Method {
   RESIGN("v3electionpb.Election/Resign", "election/resign", ResignRequest.class, Done.class),
   MEMBER_LIST("etcdserverpb.Cluster/MemberList", "cluster/member/list", MemberListRequest.class, MemberListResponse.class),
   STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", StatusRequest.class, StatusResponse.class),
-  ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, Done.class),
+  ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, AlarmResponse.class),
   DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", DefragmentRequest.class, Done.class),
   SNAPSHOT("etcdserverpb.Maintenance/Snapshot", "maintenance/snapshot", SnapshotRequest.class, SnapshotResponse.class),
   MOVE_LEADER("etcdserverpb.Maintenance/MoveLeader", "maintenance/transfer-leadership", MoveLeaderRequest.class, Done.class),

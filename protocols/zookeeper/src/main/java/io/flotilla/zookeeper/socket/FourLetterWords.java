@@ -41,7 +41,7 @@ public final class FourLetterWords {
   /**
    * Creates the answers of one node.
    *
-   * @param state empty while the tree has no leader that answers
+   * @param state empty while the node is stalled, or the tree has no leader that answers
    */
   public FourLetterWords(PortSettings port, GatewaySettings gateway, Server server,
       Supplier<CompletionStage<Optional<ServerState>>> state) {

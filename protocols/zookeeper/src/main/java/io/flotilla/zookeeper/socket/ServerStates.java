@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.socket;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -25,10 +26,13 @@ public record ServerStates(NodeContext node, Gateway gateway, AnswerLatencies la
   private static final Duration REPLICA_LIMIT = Duration.ofMillis(500);
 
   /**
-   * Empty if the tree does not answer. The query is linearizable, so a node that is cut off does not seem to serve. A state does not
-   * arrive on an event loop, because {@code mntr} then counts the open files.
+   * Empty if this node is stalled, or the tree does not answer. The query is linearizable, so a node that is cut off does not seem to
+   * serve. A state does not arrive on an event loop, because {@code mntr} then counts the open files.
    */
   public CompletionStage<Optional<ServerState>> ask() {
+    if (NodeHealth.of(node).stallOf(TreeClient.GROUP).isPresent()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
     return new TreeClient(node.groups(), node.time()).ask(new TreeQuery.Summarize(), TREE_LIMIT).thenCompose(outcome ->
         outcome instanceof TreeOutcome.Replied(TreeReply.Summary tree)
             ? followers().thenApplyAsync(found -> Optional.of(stateOf(tree, found)), node.system().executionContext())

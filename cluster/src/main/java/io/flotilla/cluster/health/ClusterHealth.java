@@ -1,0 +1,35 @@
+package io.flotilla.cluster.health;
+
+import io.flotilla.cluster.Asks;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/** The conditions of this node and of the others. No method needs a disk or a leader. Thread-safe. */
+public interface ClusterHealth {
+  /** Those of this node. Empty if it is healthy. */
+  List<NodeCondition> conditions();
+
+  /** Also empty if the node does not answer, or cannot be asked at the cluster's level. */
+  CompletionStage<List<NodeCondition>> conditionsOf(String nodeId);
+
+  /** Has an entry for each of the nodes. */
+  default CompletionStage<Map<String, List<NodeCondition>>> survey(Collection<String> nodeIds) {
+    return Asks.gather(nodeIds.stream().map(id -> conditionsOf(id).thenApply(found -> Map.entry(id, found))))
+        .thenApply(all -> all.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+
+  /** Why this node's replica of the group cannot work. */
+  default Optional<NodeCondition> stallOf(String groupId) {
+    return conditions().stream().filter(condition -> condition.stalls(groupId)).findFirst();
+  }
+
+  /** The refusal of an operator's transfer to a stalled replica. The group would refuse writes until the transfer timed out. */
+  default CompletionStage<Optional<String>> obstacleToLead(String groupId, String nodeId) {
+    return conditionsOf(nodeId).thenApply(found -> found.stream().filter(condition -> condition.stalls(groupId)).findFirst()
+        .map(stall -> "%s cannot lead %s: %s".formatted(nodeId, groupId, stall.text())));
+  }
+}
