@@ -41,7 +41,7 @@ public final class RaftCore {
       case Input.TransferLeadership transfer -> Transfers.onTransferLeadership(state, transfer, nowNanos);
       case Input.DeclareLost(var nodes) -> Replication.maybeCommit(state.withLostNodes(nodes), nowNanos);
     };
-    Step step = Resting.review(Witnesses.review(maybeForgetLost(handled), input, nowNanos), input);
+    Step step = Resting.review(state, input, Witnesses.review(maybeForgetLost(handled), input, nowNanos));
     checkLaws(state, step.next());
     return withRoleChange(state, input, step);
   }

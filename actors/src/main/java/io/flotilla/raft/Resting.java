@@ -54,9 +54,10 @@ public final class Resting {
   }
 
   /** Ends each step: any work wakes the leader. */
-  static Step review(Step step, Input input) {
+  static Step review(RaftState before, Input input, Step step) {
     RaftState state = step.next();
-    if (state.liveness().idleHeartbeats() == 0 || !(state.role() instanceof Role.Leader) || isRoutine(input)) {
+    boolean isIdle = isRoutine(input) && state.commitIndex() == before.commitIndex();
+    if (isIdle || state.liveness().idleHeartbeats() == 0 || !(state.role() instanceof Role.Leader)) {
       return step;
     }
     Step awake = new Step(state.withLiveness(state.liveness().awake(0)), step.effects());

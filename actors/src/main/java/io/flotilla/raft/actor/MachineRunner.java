@@ -50,7 +50,6 @@ final class MachineRunner {
   private final StateMachine machine;
   private final Optional<Spilling> spilling;
   private final ActorRef<? super Report> peer;
-  private final WatchedPart watched;
   private final Set<WaitingQuery> parked = new LinkedHashSet<>();
   /** The queries that were parked or have got their answer since the actor last set its timers. */
   private final List<WaitingQuery> parkedOrAnswered = new ArrayList<>();
@@ -60,12 +59,11 @@ final class MachineRunner {
   /** How much more the tree has grown since the last report than the commands were long. */
   private long unforeseenBytes;
 
-  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer, WatchedPart watched) {
+  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
     this.replica = replica;
     this.machine = replica.self().isWitness() ? new WitnessMachine() : replica.stateMachines().get();
     this.spilling = machine.spilling();
     this.peer = peer;
-    this.watched = watched;
   }
 
   /** Whether the state machine reads from the disk. Does not block. */
@@ -107,15 +105,9 @@ final class MachineRunner {
     return false;
   }
 
-  void run(Work work) {
-    try (WatchedPart.Operation operation = watched.begin()) {
-      run(work, operation);
-    }
-  }
-
-  private void run(Work work, WatchedPart.Operation operation) {
+  void run(Work work, WatchedPart.Operation operation) {
     switch (work) {
-      case Restore restore           -> onRestore(restore, operation);
+      case Restore restore           -> onRestore(restore);
       case Apply apply               -> onApply(apply, operation);
       case Query query               -> onQuery(query, operation);
       case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
@@ -140,8 +132,7 @@ final class MachineRunner {
     spilling.ifPresent(Spilling::close);
   }
 
-  private void onRestore(Restore restore, WatchedPart.Operation operation) {
-    operation.close(); // A large state takes long, and the replica neither leads nor counts as caught up meanwhile.
+  private void onRestore(Restore restore) {
     restore.source().snapshot().ifPresent(this::restoreFrom);
     restore.source().replay(entry -> {
       if (entry instanceof LogEntry.Command command) {

@@ -89,6 +89,7 @@ final class StateMachineActor {
   private final TimerScheduler<Command> timers;
   private final ReplicaSpec replica;
   private final MachineRunner runner;
+  private final WatchedPart watched;
   /** Needs no limit: the peer limits the commands in flight and the waiting reads. */
   private final Deque<Work> waiting = new ArrayDeque<>();
   /** While it is present, only its thread may use the runner. */
@@ -100,7 +101,8 @@ final class StateMachineActor {
     this.context = context;
     this.timers = timers;
     this.replica = replica;
-    this.runner = new MachineRunner(replica, peer, watched);
+    this.runner = new MachineRunner(replica, peer);
+    this.watched = watched;
   }
 
   /** Creates the actor. Its first command must be {@link Restore}. */
@@ -135,10 +137,12 @@ final class StateMachineActor {
   }
 
   private void doHere(Work work) {
-    runner.run(work);
-    updateTimers();
-    if (!(work instanceof ReportProgress || work instanceof WaitEnded)) {
-      runner.run(ReportProgress.INSTANCE);
+    try (WatchedPart.Operation operation = watched.begin()) {
+      runner.run(work, operation);
+      updateTimers();
+      if (!(work instanceof ReportProgress || work instanceof WaitEnded)) {
+        runner.run(ReportProgress.INSTANCE, operation);
+      }
     }
   }
 
@@ -151,18 +155,23 @@ final class StateMachineActor {
   }
 
   private void startTask(List<Work> batch, DispatcherSelector dispatcher) {
-    task = Optional.of(CompletableFuture.runAsync(() -> runUnlessStopped(batch), executorOf(dispatcher)));
+    WatchedPart.Operation operation = watched.begin();
+    task = Optional.of(CompletableFuture.runAsync(() -> runUnlessStopped(batch, operation), executorOf(dispatcher)));
     context.pipeToSelf(task.get(), (_, failure) -> new TaskEnded(Optional.ofNullable(failure)));
   }
 
-  private void runUnlessStopped(List<Work> batch) {
+  private void runUnlessStopped(List<Work> batch, WatchedPart.Operation operation) {
     for (Work work : batch) {
       if (isStopped) {
         return;
       }
-      runner.run(work);
+      if (work instanceof Restore) { // A large state takes long, and the replica is not ready meanwhile anyway.
+        operation.close();
+      }
+      runner.run(work, operation);
     }
-    runner.run(ReportProgress.INSTANCE);
+    runner.run(ReportProgress.INSTANCE, operation);
+    operation.close(); // After a failure, the replica stops, which ends the watch.
   }
 
   private void onTaskEnded(Optional<Throwable> failure) {

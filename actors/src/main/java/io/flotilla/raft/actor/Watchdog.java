@@ -65,7 +65,7 @@ public final class Watchdog {
 
   synchronized void onTick() {
     long nowNanos = clock.nanos();
-    runningNanos += Math.min(nowNanos - tickedNanos.orElse(nowNanos), 2 * tickNanos);
+    runningNanos += Math.min(nowNanos - tickedNanos.orElse(nowNanos), TICKS_PER_ELECTION_TIMEOUT * tickNanos);
     pausedNanos = pausedNanos(nowNanos);
     tickedNanos = OptionalLong.of(nowNanos);
     for (WatchedPart part : parts) {

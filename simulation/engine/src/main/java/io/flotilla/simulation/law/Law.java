@@ -111,7 +111,8 @@ public interface Law {
         new FastBackup(), new CommitmentByLeaders(), new VotersLead(), new SnapshotMembership(), new SnapshotsInOrder(),
         new CaughtUpSuccessors(), new CaughtUpNewcomers(), new CheckQuorum(), new ConfirmedReads(), new FollowersAreMembers(),
         new BoundedAppends(), new PacedAppends(), new BoundedLog(), new TruthfulOutcomes(),
-        new LatestMembership(), new RisingTime(), new EmptyWitness(), new WitnessRules(), new ReadyFailover());
+        new LatestMembership(), new RisingTime(), new EmptyWitness(), new WitnessRules(), new ReadyFailover(),
+        new HarmlessPulses(), new IdleRest(), new PatientFollowers(), new StalledReplicas());
   }
 
   /**

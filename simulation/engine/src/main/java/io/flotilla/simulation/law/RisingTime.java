@@ -6,6 +6,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
+import io.flotilla.raft.Timer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ public final class RisingTime implements Law {
 
   @Override
   public void stepped(Stepped stepped) {
-    if (stepped.after().role() instanceof Role.Leader) {
+    boolean hasSentHeartbeats = stepped.fired(Timer.HEARTBEAT) && stepped.before().role() instanceof Role.Leader;
+    if (hasSentHeartbeats || stepped.after().role() instanceof Role.Leader) {
       checkPace(stepped);
     }
     if (stepped.input() instanceof Input.Received(RaftMessage.AppendEntries append) && !stepped.after().leaderId().equals(stepped.before().leaderId())

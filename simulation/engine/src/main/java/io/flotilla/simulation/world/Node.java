@@ -197,6 +197,12 @@ public final class Node {
     }
   }
 
+  /** Pauses one top-level actor and its children, as if their thread were blocked. */
+  public void pause(String actor) {
+    world.event("block %s on %s", actor, this);
+    world.kernel().pause(roots.stream().filter(root -> root.path().name().endsWith("." + actor)).toList());
+  }
+
   public void resume() {
     world.event("resume %s", this);
     world.kernel().resume(roots);

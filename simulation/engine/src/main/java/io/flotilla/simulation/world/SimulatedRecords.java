@@ -94,6 +94,11 @@ public final class SimulatedRecords {
     mayFailUntilNanos = world.nowNanos() + time.toNanos();
   }
 
+  /** The node's next blocking call, such as a command on these records, takes this much longer. */
+  public void delayNextCall(Duration time) {
+    unpaidReadNanos += time.toNanos();
+  }
+
   public void failNextRead() {
     failsNextRead = true;
   }

@@ -31,6 +31,7 @@ import io.flotilla.simulation.scenario.kv.ReplicatedKvDirectedScenarios;
 import io.flotilla.simulation.scenario.kv.ReplicatedKvScenarios;
 import io.flotilla.simulation.scenario.kv.RouterPitfallScenarios;
 import io.flotilla.simulation.scenario.kv.SessionPitfallScenarios;
+import io.flotilla.simulation.scenario.kv.StallScenarios;
 import io.flotilla.simulation.scenario.kv.StateMachineScenarios;
 import io.flotilla.simulation.scenario.kv.StorePitfallScenarios;
 import io.flotilla.simulation.scenario.mapreduce.MapReduceScenarios;
@@ -71,7 +72,7 @@ public final class Scenarios {
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(), RecoveryScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
-      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), RaftLessons.all(),
+      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),

@@ -63,7 +63,7 @@ public final class Swarm {
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(),
-        FileScenarios.versionSwarm(), RestoreSwarm.scenario());
+        FileScenarios.versionSwarm(), RestoreSwarm.scenario(), new Scenario("SWARM23", "RaftWithSickNodes", Swarm::playSickNodes));
   }
 
   /** A Raft group with clients that propose and read. */
@@ -109,14 +109,30 @@ public final class Swarm {
     expectRecovery(simulation);
   }
 
+  /** Most runs leave out the faults that would depose a leader before it rests or stalls. */
+  private static void playSickNodes(World world) {
+    RandomGenerator random = world.newRandom();
+    Faults all = Faults.swarm(random.nextLong());
+    Faults few = new Faults(all.links(), all.maxDrift(), CHAOS, CHAOS, Duration.ofSeconds(1), CHAOS, CHAOS, all.clientEvery());
+    Simulation simulation = withPulses(group(world, random)).peers(3 + random.nextInt(3)).faults(random.nextInt(4) > 0 ? few : all);
+    simulation.run(CHAOS.multipliedBy(2));
+    expectRecovery(simulation);
+  }
+
   private static void expectRecovery(Simulation simulation) {
     simulation.heal();
     simulation.runUntil(Simulation::converged, RECOVERY);
     simulation.expectService(RECOVERY);
   }
 
+  private static Simulation withPulses(Simulation group) {
+    return group.pulses().config("flotilla.raft.stall-timeout = 1 s");
+  }
+
+  /** With every fifth seed, the group rests, and its disks hang. */
   private static Simulation group(World world, RandomGenerator random) {
-    return Simulation.in(world).peers(1 + random.nextInt(LARGEST_GROUP)).spares(random.nextInt(3))
+    Simulation group = world.seed() % 5 == 3 ? withPulses(Simulation.in(world)) : Simulation.in(world);
+    return group.peers(1 + random.nextInt(LARGEST_GROUP)).spares(random.nextInt(3))
         .config("flotilla.raft.snapshot-after-entries = " + (1 + random.nextInt(60)))
         .config("flotilla.raft.log-cache-size = " + (random.nextBoolean() ? 0 : random.nextInt(5_000)))
         .config("flotilla.raft.retain-log-size = " + (random.nextInt(3) > 0 ? random.nextInt(5_000) : 0))
