@@ -156,7 +156,7 @@ start_etcd_server() { # its number
 start_etcd() {
   local i
   for i in 1 2 3; do
-    mkdir -m 700 "$WORK/etcd$i"
+    install -d -m 700 "$WORK/etcd$i"
     start_etcd_server "$i"
   done
   for _ in $(seq 100); do
