@@ -207,7 +207,8 @@ final class Replication {
 
   private static Step resend(RaftState state, PeerId peer, Progress before, long nowNanos) {
     long overdueNanos = nowNanos - before.lastAdvancedNanos() - before.pace().extraNanos();
-    Progress progress = before.withPace(before.pace().timedOut()); // used only if something is sent again
+    Pace pace = Stalls.explainsSilence(state, peer, before) ? before.pace().withoutFlights() : before.pace().timedOut();
+    Progress progress = before.withPace(pace); // used only if something is sent again
     boolean silent = overdueNanos >= state.settings().electionTimeoutMin().toNanos();
     boolean heardSince = progress.lastHeardNanos() > progress.lastAdvancedNanos();   // a follower that does not answer gets only heartbeats
     boolean longSilent = overdueNanos >= state.settings().electionTimeoutMax().toNanos();

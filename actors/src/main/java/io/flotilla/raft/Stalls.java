@@ -24,6 +24,12 @@ final class Stalls {
     return answer.matchIndex() == 0 ? state.withLiveness(state.liveness().withSlow(answer.followerId(), nowNanos)) : state;
   }
 
+  /** Whether the follower itself, and not its link, is why the latest entries have no answer. */
+  static boolean explainsSilence(RaftState state, PeerId follower, Progress progress) {
+    boolean wasAskedForEntry = progress.matchIndex() > 0 && state.log().covers(progress.matchIndex());
+    return wasAskedForEntry && state.liveness().slowNanos().getOrDefault(follower, Long.MIN_VALUE) > progress.lastAdvancedNanos();
+  }
+
   /** Called at each heartbeat. A transfer must not overlap a membership change, so the leader then simply steps down. */
   static Step maybeLeave(RaftState state, long nowNanos) {
     Optional<PeerId> successor = successorOf(state, nowNanos);
@@ -44,7 +50,10 @@ final class Stalls {
     if (!Contacts.isQuorumAlive(state, voter -> isPrompt(state, voter, nowNanos) || isFarBehind(state, voter), nowNanos)) {
       return Optional.empty();
     }
+    // A witness would refuse a successor with a shorter log than its own.
+    long neededIndex = leader.hasWitness() ? Math.max(state.commitIndex(), leader.witnessFeed().releasedIndex()) : 0;
     return state.membership().voters().stream().filter(voter -> !voter.isWitness() && isPrompt(state, voter, nowNanos))
+        .filter(voter -> leader.followers().get(voter).matchIndex() >= neededIndex)
         .max(Comparator.comparingLong(voter -> leader.followers().get(voter).matchIndex()));
   }
 

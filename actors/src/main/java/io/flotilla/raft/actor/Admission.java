@@ -48,7 +48,7 @@ final class Admission {
       return Optional.of(new Reply.DisksFull(propose.requestId()));
     }
     budget.use(stateBytes, inFlightBytes);
-    if (!budget.hasRoomInFlight(WaitingProposals.costOf(propose))) {
+    if (!budget.hasRoomInFlight(WaitingProposals.costOf(propose)) || !budget.hasRoomForUnwritten()) {
       return Optional.of(new Reply.Overloaded(propose.requestId(), false));
     }
     if (!propose.reclaims() && !budget.hasRoomForState(WaitingProposals.costOf(propose))) {

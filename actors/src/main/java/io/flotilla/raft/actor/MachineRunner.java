@@ -107,7 +107,7 @@ final class MachineRunner {
 
   void run(Work work, WatchedPart.Operation operation) {
     switch (work) {
-      case Restore restore           -> onRestore(restore);
+      case Restore restore           -> onRestore(restore, operation);
       case Apply apply               -> onApply(apply, operation);
       case Query query               -> onQuery(query, operation);
       case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
@@ -132,7 +132,7 @@ final class MachineRunner {
     spilling.ifPresent(Spilling::close);
   }
 
-  private void onRestore(Restore restore) {
+  private void onRestore(Restore restore, WatchedPart.Operation operation) {
     restore.source().snapshot().ifPresent(this::restoreFrom);
     restore.source().replay(entry -> {
       if (entry instanceof LogEntry.Command command) {
@@ -141,7 +141,7 @@ final class MachineRunner {
     });
     lastApplied = restore.lastIndex();
     peer.tell(new StateRestored(lastApplied, machine.commandCheck()));
-    answerParked();
+    answerParked(operation);
   }
 
   private void restoreFrom(StoredContent snapshot) {
@@ -170,7 +170,7 @@ final class MachineRunner {
     }
     check(waiting.isEmpty(), "each waiting proposal has a reply: %s", waiting);
     replies.send();
-    answerParked();
+    answerParked(operation);
   }
 
   /**
@@ -246,12 +246,13 @@ final class MachineRunner {
   }
 
   /** The state has changed, so a parked query may have its answer now. */
-  private void answerParked() {
+  private void answerParked(WatchedPart.Operation operation) {
     if (parked.isEmpty()) {
       return;
     }
     ReplyBatches replies = new ReplyBatches();
     parked.removeIf(waiting -> {
+      operation.onProgress();
       Optional<Reply> reply = answer(waiting);
       reply.ifPresent(found -> replies.add(waiting.replyTo(), found));
       reply.ifPresent(_ -> parkedOrAnswered.add(waiting));

@@ -148,7 +148,16 @@ public final class NodeBudget {
 
     /** The limit lies above what a leader accepts at once, and below the room that trees and spills leave. */
     boolean hasTooMuchUnwritten() {
-      return ownUnwrittenBytes > 0 && unwrittenBytes.get() > settings.maxInFlightBytes() + settings.maxStateBytes() / 8;
+      return isUnwrittenAbove(settings.maxStateBytes() / 8);
+    }
+
+    /** A leader gets beyond this higher limit only if it cannot hand over. */
+    boolean hasRoomForUnwritten() {
+      return !isUnwrittenAbove(settings.maxStateBytes() / 4);
+    }
+
+    private boolean isUnwrittenAbove(long committedBytes) {
+      return ownUnwrittenBytes > 0 && unwrittenBytes.get() > settings.maxInFlightBytes() + committedBytes;
     }
 
     /** Whether the node is over a limit, and this replica has memory that only its disk can free. */

@@ -156,6 +156,9 @@ final class StateMachineActor {
 
   private void startTask(List<Work> batch, DispatcherSelector dispatcher) {
     WatchedPart.Operation operation = watched.begin();
+    if (batch.stream().anyMatch(Restore.class::isInstance)) {
+      operation.close(); // A large state takes long, and the replica is not ready meanwhile anyway.
+    }
     task = Optional.of(CompletableFuture.runAsync(() -> runUnlessStopped(batch, operation), executorOf(dispatcher)));
     context.pipeToSelf(task.get(), (_, failure) -> new TaskEnded(Optional.ofNullable(failure)));
   }
@@ -164,9 +167,6 @@ final class StateMachineActor {
     for (Work work : batch) {
       if (isStopped) {
         return;
-      }
-      if (work instanceof Restore) { // A large state takes long, and the replica is not ready meanwhile anyway.
-        operation.close();
       }
       runner.run(work, operation);
     }

@@ -63,7 +63,10 @@ public final class StallScenarios {
         of("ST11", "RestingLeadersThreadIsBlocked", StallScenarios::threadIsBlocked),
         of("ST12", "AllNodesPause", StallScenarios::allPause),
         of("ST13", "DiskHangsDuringAChange", group -> group.spares(1), StallScenarios::hangsDuringChange),
-        of("ST14", "StateMachineHangs", StallScenarios::withRecordsOnDisk, StallScenarios::machineHangs));
+        of("ST14", "StateMachineHangs", StallScenarios::withRecordsOnDisk, StallScenarios::machineHangs),
+        of("ST15", "StalledLeaderCannotLeave", group -> group.config(SMALL_HEAP), StallScenarios::cannotLeave),
+        of("ST16", "WitnessWouldRefuse", group -> group.peers(2).witnesses(1), StallScenarios::witnessWouldRefuse),
+        of("ST17", "NeededFollowerReturns", StallScenarios::neededFollowerReturns));
   }
 
   private static Scenario of(String id, String title, Consumer<StallScenarios> plot) {
@@ -174,9 +177,7 @@ public final class StallScenarios {
 
   /** One follower is far behind, and gets no entries from the leader's disk. Its vote is still good. */
   private void followerIsFarBehind() {
-    PeerId behind = followers.getFirst();
-    group.node(behind).screenWith(message -> !(message instanceof RaftPeer.PeerMessage(_, RaftMessage.AppendEntries append, _)
-        && append.term() == term && !append.entries().isEmpty()));
+    withholdEntries(followers.getFirst());
     writeFor(Duration.ofSeconds(3));
     idleLeadersDiskHangs();
   }
@@ -214,6 +215,48 @@ public final class StallScenarios {
     group.node(leader).disk().records().delayNextCall(UNTIL_NOTICED.multipliedBy(2));
     KvStory.expect(new Outcome.Written(1), store.newClient(UNTIL_NOTICED).put("other", "v"));
     expectHandover();
+  }
+
+  /** One follower has just been slow, but the two still commit. */
+  private void cannotLeave() {
+    freeze(followers.getFirst());
+    writeFor(Duration.ofSeconds(2));
+    group.node(followers.getFirst()).disk().thaw();
+    freeze(leader);
+    KvSimulation.Client hasty = store.newClient(Duration.ofMillis(100));
+    for (int i = 0; i < 40; i++) {
+      Outcome _ = hasty.put("large", i + ".".repeat(100_000));
+    }
+    long logBytes = group.state(leader).orElseThrow().log().sizeBytes();
+    require(logBytes < 3 << 20, LAW, "%s has %d bytes of log in its heap", leader, logBytes);
+  }
+
+  private void witnessWouldRefuse() {
+    withholdEntries(followers.getFirst());
+    write("only on the leader");
+    freeze(leader);
+    group.advance(UNTIL_NOTICED);
+    expectSameLeader();
+
+    group.node(followers.getFirst()).screenWith(_ -> true);
+    group.advance(UNTIL_NOTICED);
+    expectHandover();
+  }
+
+  /** The leader must not take the entries that the stalled follower has dropped for a sign of a slow link. */
+  private void neededFollowerReturns() {
+    group.crash(followers.getLast());
+    freeze(followers.getFirst());
+    group.advance(UNTIL_NOTICED);
+    Outcome _ = client.put("large", ".".repeat(300_000));
+    group.advance(UNTIL_BACK.plusSeconds(group.world().random().nextInt(30)));
+    group.node(followers.getFirst()).disk().thaw();
+    write("after");
+  }
+
+  private void withholdEntries(PeerId follower) {
+    group.node(follower).screenWith(message -> !(message instanceof RaftPeer.PeerMessage(_, RaftMessage.AppendEntries append, _)
+        && append.term() == term && !append.entries().isEmpty()));
   }
 
   private void freeze(PeerId peer) {
