@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.cluster;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.PlanStep;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
@@ -38,7 +39,8 @@ public final class PlacementScenarios {
         PlannerStory.of("PL7", "AllFoundersLeave", new Stage(3, 3, 1, 1, ""), PlacementScenarios::foundersLeave),
         PlannerStory.of("PL8", "NewNodeDies", FIVE_NODES, PlacementScenarios::newNodeDies),
         PlannerStory.of("PL9", "SixReplicasSpreadOverZones", CROWDED_ZONE, PlacementScenarios::spreadSix),
-        PlannerStory.of("PL10", "SixReplicasGrowNodeByNode", new Stage(3, 2, 1, 1, SIX), PlacementScenarios::growToSix));
+        PlannerStory.of("PL10", "SixReplicasGrowNodeByNode", new Stage(3, 2, 1, 1, SIX), PlacementScenarios::growToSix),
+        PlannerStory.of("PL11", "DiskKeepsStalling", new Stage(3, 0, 3, 1, ""), PlacementScenarios::stalls));
   }
 
   /** The new node gets exactly the replicas that the dry run showed. A pinned group stays, and an outdated plan has no effect. */
@@ -126,6 +128,28 @@ public final class PlacementScenarios {
     story.awaitNoStep(_ -> true);
     List<String> leaders = story.storeGroups().stream().flatMap(group -> story.cluster().leader(group.id()).stream()).toList();
     nodes.forEach(node -> require(Collections.frequency(leaders, node) == GROUPS / nodes.size(), "Placement", "the leaders are %s", leaders));
+  }
+
+  /** Between the stalls, the node's replicas have caught up, and it leads fewer groups than the others. */
+  private static void stalls(PlannerStory story) {
+    story.store().expect(() -> leads(story, "n2"), "n2 gets no leadership");
+    for (int stall = 0; stall < 2; stall++) {
+      story.world().node("n2").disk().freeze();
+      story.store().advance(15_000);
+      require(!leads(story, "n2"), "Placement", "n2 leads with a stalled disk");
+      require(story.neededNodes().equals(List.of("n1", "n3")), "Placement", "n1 or n3 counts as dispensable");
+      require(Plan.nodesFor(story.overview().survey(), "g9").isEmpty(), "Placement", "n2 would get a new replica");
+      story.store().readAndAppend();
+      story.world().node("n2").disk().thaw();
+      story.awaitTolerance();
+      story.store().advance(12_000);
+      require(!leads(story, "n2"), "Placement", "n2 leads again soon after a stall");
+      story.expectWaiting("n2 was stalled");
+    }
+  }
+
+  private static boolean leads(PlannerStory story, String node) {
+    return story.storeGroups().stream().flatMap(group -> story.cluster().leader(group.id()).stream()).anyMatch(node::equals);
   }
 
   /** Each unit is larger than a shard should be, and must stay whole nevertheless. */
