@@ -22,6 +22,21 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations: { summary: "{{ $labels.group }} continues with its witness, so new writes are in only one zone. Bring the other one back." }
+      - alert: FlotillaNodeIsStalled
+        # The window also catches a disk that stalls again and again.
+        expr: max_over_time(flotilla_node_condition{condition=~"stalled.*"}[5m]) > 0
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.instance }} has reported {{ $labels.condition }} within five minutes. See 'flotilla status'." }
+      - alert: FlotillaNodeMustNotStop
+        expr: max by (node) (flotilla_node_needed) > 0 and on () flotilla_node_condition{condition=~"stalled_disk|stalled_state_machine"} > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: "Do not stop {{ $labels.node }}: a node is stalled, and {{ $value }} groups would lose their majority." }
+      - alert: FlotillaNodeIsFull
+        expr: flotilla_node_condition{condition=~"full.*"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: "{{ $labels.instance }} reports {{ $labels.condition }}, so writes may be refused. Free some space, or delete keys." }
       - alert: FlotillaNodeFillsUp
         expr: min by (node) (predict_linear(flotilla_node_free_bytes[1h], 4 * 3600)) <= 0
         for: 15m

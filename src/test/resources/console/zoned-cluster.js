@@ -1,10 +1,11 @@
 // Runs in the page for ConsoleTest. Until the next reload, `pretend` answers the overview's requests for a cluster whose
 // nodes are in the zones a, b and c in turn. Each node that is not lost votes in both groups.
 
-window.pretend = ({ ids, dead = [], lost = [], failover }) => {
+window.pretend = ({ ids, dead = [], lost = [], stalled = [], failover }) => {
   const isUp = id => !dead.includes(id) && !lost.includes(id);
   const voters = ids.filter(id => !lost.includes(id));
   const alive = voters.filter(isUp);
+  const working = alive.filter(id => !stalled.includes(id));
   const leader = 2 * alive.length > voters.length ? alive[0] : null;
   const replicas = alive.map(node => ({
     node,
@@ -22,7 +23,8 @@ window.pretend = ({ ids, dead = [], lost = [], failover }) => {
     zone: 'abc'[i % 3],
     state: isUp(id) ? 'up' : 'unreachable',
     groups: voters.includes(id) ? groupIds : [],
-    neededBy: alive.includes(id) && 2 * (alive.length - 1) <= voters.length ? groupIds : [],
+    neededBy: working.includes(id) && 2 * (working.length - 1) <= voters.length ? groupIds : [],
+    conditions: stalled.includes(id) ? [{ kind: 'stalled_disk', text: 'the disk is stalled' }] : [],
   }));
   const answers = {
     cluster: { nodes, groups: groupIds.map(id => ({ id, leader, term: 1, voters, learners: [], replicas, failover })) },

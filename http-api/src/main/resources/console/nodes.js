@@ -18,6 +18,7 @@ import { badge, card, facts, note, swatch } from './widgets.js';
  * @property {?string} http
  * @property {string[]} groups
  * @property {string[]} neededBy
+ * @property {{ kind: string, text: string }[]} [conditions] the worst one first
  * @property {string} colour
  * @property {import('./samples.js').Load} load
  * @property {{ version?: string, uptimeMillis?: number }} [program]
@@ -28,6 +29,12 @@ const RESUMABLE = ['draining', 'drained', 'paused'];
 
 /** @type {(node: ClusterNode) => boolean} */
 export const isUp = node => node.state === 'up';
+
+export const conditionsOf = node => node.conditions ?? [];
+
+/** @type {(node: ClusterNode, groupId: string) => boolean} */
+export const stallsReplica = (node, groupId) => conditionsOf(node).some(({ kind, text }) =>
+  kind === 'stalled_disk' || (kind === 'stalled_state_machine' && text.includes(` of ${groupId} `)));
 
 /** @type {(nodes: ClusterNode[]) => [string, ClusterNode[]][]} */
 export const byZone = nodes => [...Map.groupBy(nodes, node => node.zone)].sort(([a], [b]) => byNumber(a, b));
@@ -56,7 +63,7 @@ function nodeCard(node, groups, session, isAlone) {
   const mayResume = RESUMABLE.includes(placement?.state);
   return html.article({ class: classes('node', !isUp(node) && 'dead'), 'aria-label': `Node ${id}` },
     html.div({ class: 'row' }, swatch(node.colour), name,
-      isUp(node) ? badge('good', 'up') : badge('failure', 'unreachable'),
+      stateBadge(node),
       isSpecial && badge('warning', placement.state),
       mayOperate(session) && placement && (mayResume ? resumeButton(node) : !isAlone && drainButton(node))),
     facts({
@@ -69,8 +76,16 @@ function nodeCard(node, groups, session, isAlone) {
       program.uptimeMillis >= 0 && `, up for ${duration(program.uptimeMillis)}`),
     isWitness(id) && note(badge('accent', 'witness'), ' It votes, but stores no keys or values.'),
     placement?.state === 'lost' && note('The cluster no longer waits for this node. It receives replicas again if it returns.'),
+    conditionsOf(node).slice(0, 1).map(({ text }) => html.p({ class: 'failure' }, text.replace(/^the/, 'The'))),
     isNeeded && html.p({ class: 'warning' }, `Do not stop: needed by ${someIds(node.neededBy)}`),
     (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
+}
+
+/** A condition's kind begins with "stalled" or "full". */
+function stateBadge(node) {
+  if (!isUp(node)) return badge('failure', 'unreachable');
+  const [worst] = conditionsOf(node);
+  return worst ? badge('failure', worst.kind.split('_')[0]) : badge('good', 'up');
 }
 
 /** The planner begins a step with its subject. */

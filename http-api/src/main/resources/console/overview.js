@@ -35,7 +35,7 @@ export function overview({ session, refresh }) {
       program: programs.find(each => each.id === node.id),
       placement: placement?.nodes.find(each => each.id === node.id),
     }));
-    groups = withHealth(sortedById(cluster.groups), groups);
+    groups = withHealth(sortedById(cluster.groups), groups, nodes);
     return [html.div({ role: 'status' }, verdict(nodes, groups)), groups.length > 0 && [
       summary(nodes, groups, backup), nodeCards(nodes, groups, session),
       html.div({ class: 'columns level replicas-and-changes' },

@@ -6,7 +6,7 @@ import { ask, inform } from './dialog.js';
 import { classes, html } from './dom.js';
 import { byNumber, bytes, count } from './format.js';
 import { icon } from './icons.js';
-import { byZone, hasZones, isUp, zoneName } from './nodes.js';
+import { byZone, hasZones, isUp, stallsReplica, zoneName } from './nodes.js';
 import { mayOperate } from './rights.js';
 import { FAILOVER, isWitness } from './survival.js';
 import { badge, card, legend, marked, note, numeric, table } from './widgets.js';
@@ -25,6 +25,7 @@ const MARKS = {
   planned: { tone: 'quiet', picture: 'plus', name: 'being added' },
   lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
   unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
+  stalled: { tone: 'failure', picture: 'alert', name: 'stalled' },
   dead: { tone: 'failure', picture: 'cross', name: 'unreachable' },
 };
 const UP_TO_DATE = ['leader', 'follower', 'learner', 'witness'];
@@ -37,9 +38,10 @@ const MAX_SHORT_ID = 4;
 /**
  * Judges each replica. One lags if it is far behind, or has not applied what was committed at the previous reading.
  * A witness gets its entries only with the heartbeats, so under load it is always far behind.
- * @type {(groups: object[], previous: Group[]) => Group[]}
+ * @type {(groups: object[], previous: Group[], nodes: object[]) => Group[]}
  */
-export function withHealth(groups, previous) {
+export function withHealth(groups, previous, nodes) {
+  const nodesById = new Map(nodes.map(node => [node.id, node]));
   const committedBefore = new Map(previous.map(group => [group.id, group.committed]));
   return groups.map(group => {
     const committed = group.replicas.length ? Math.max(...group.replicas.map(each => each.commitIndex)) : undefined;
@@ -47,7 +49,8 @@ export function withHealth(groups, previous) {
     const members = [...group.voters, ...group.learners].sort(byNumber).map(node => {
       const replica = group.replicas.find(each => each.node === node);
       const due = isWitness(node) ? earlier : Math.max(earlier, committed - MAX_NORMAL_LAG);
-      const [health, text = MARKS[health].name] = healthOf(replica, group, committed, due);
+      const isStalled = nodesById.has(node) && stallsReplica(nodesById.get(node), group.id);
+      const [health, text = MARKS[health].name] = isStalled ? ['stalled'] : healthOf(replica, group, committed, due);
       return { node, replica, health, text, isUpToDate: UP_TO_DATE.includes(health) };
     });
     return { ...group, committed, members };
@@ -123,7 +126,7 @@ function showGroup(group, session) {
   const figures = ['Term', 'Committed', 'Applied', 'Snapshot', 'Memory', 'Disk'];
   const details = [table(['Node', 'State', ...figures.map(numeric)], group.members.map(row)),
     group.failover && failoverNote(group.failover)];
-  const successors = group.members.filter(({ health }) => health !== 'leader' && health !== 'dead')
+  const successors = group.members.filter(({ health }) => !['leader', 'dead', 'stalled'].includes(health))
     .map(member => member.node).filter(node => group.voters.includes(node) && !isWitness(node));
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
   if (!mayTransfer) return inform(`Group ${group.id}`, details);

@@ -2,7 +2,7 @@
 
 import { html } from './dom.js';
 import { someIds } from './format.js';
-import { isUp } from './nodes.js';
+import { conditionsOf, isUp } from './nodes.js';
 import { FAILOVER, recoverableGroups } from './survival.js';
 import { notice } from './widgets.js';
 
@@ -36,6 +36,12 @@ function howToRecover(nodes, groups) {
     html.p('Never run it on both halves of a partitioned cluster. That would cause a split brain.')];
 }
 
+/** Only the worst condition of each node, because a stalled disk can stall many state machines. */
+function sicknesses(nodes) {
+  const sick = Map.groupBy(nodes.filter(node => conditionsOf(node).length > 0), node => node.conditions[0].text);
+  return [...sick].map(([text, alike]) => `${someIds(idsOf(alike))}: ${text}`);
+}
+
 /** Returns a tone and the findings, the most important one first. */
 function judge(nodes, groups) {
   if (groups.length === 0) {
@@ -43,19 +49,21 @@ function judge(nodes, groups) {
   }
   const dead = idsOf(nodes.filter(node => !isUp(node)));
   const deaths = dead.length > 0 ? [`${someIds(dead)} ${dead.length === 1 ? 'is' : 'are'} unreachable`] : [];
+  const faults = [...deaths, ...sicknesses(nodes)];
   const leaderless = idsOf(groups.filter(group => !group.leader));
   if (leaderless.length > 0) {
-    return ['failure', ...deaths, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
+    return ['failure', ...faults, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
   }
   if (nodes.length === 1) {
+    if (faults.length > 0) return ['failure', ...faults];
     return ['good', `${nodes[0].id} is up`, 'It has the only copy of the data. A cluster of three nodes survives the loss of one'];
   }
   const needed = nodes.filter(node => isUp(node) && node.neededBy.length > 0);
   if (needed.length > 0) {
     const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
     const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose quorum`;
-    return ['warning', ...deaths, advice];
+    return ['warning', ...faults, advice];
   }
-  if (dead.length > 0) return ['warning', ...deaths, 'Each group keeps its quorum even if one more node fails'];
+  if (faults.length > 0) return ['warning', ...faults, 'Each group keeps its quorum even if one more node fails'];
   return ['good', 'You can lose any one node', 'All nodes are up, and each group has a leader'];
 }

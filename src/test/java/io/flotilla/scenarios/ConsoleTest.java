@@ -149,6 +149,19 @@ class ConsoleTest {
 
   @Test
   @Order(0)
+  void aStalledNodeIsTheHeadline() throws IOException {
+    try {
+      pretend("ids: ['n1', 'n2', 'n3'], stalled: ['n2']", "n2: the disk is stalled");
+      assertThat(browser.text()).contains("Do not stop n1 or n3", "Replicas up to date 4 of 6", "g1 leader stalled follower");
+      assertThat(browser.textOf("[aria-label='Node n2']")).contains("n2 stalled", "The disk is stalled");
+      browser.check("stalled");
+    } finally {
+      browser.driver.navigate().refresh();
+    }
+  }
+
+  @Test
+  @Order(0)
   void aWitnessNeitherLeadsNorHoldsData() throws IOException {
     String ids = "ids: ['n1', 'n2', 'n3.witness'], ";
     try {

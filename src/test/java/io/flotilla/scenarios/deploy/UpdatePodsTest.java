@@ -42,5 +42,8 @@ class UpdatePodsTest {
     assertThat(String.join(", ", Files.readAllLines(folder.resolve("evictions")))).as(name).isEqualTo(evictions);
     assertThat(result.status()).as(result.err()).isEqualTo(status);
     assertThat(result.out()).contains(status == 0 ? "All 3 pods are up to date and ready." : "waiting for /readyz of flotilla-");
+    if (third.equals("new 99")) {
+      assertThat(result.out()).contains("waiting for /readyz of flotilla-2; do not stop flotilla-0 flotilla-1");
+    }
   }
 }
