@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.maintenance.AlarmMember;
+import io.etcd.jetcd.maintenance.AlarmType;
 import io.etcd.jetcd.options.CompactOption;
 import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.WatchOption;
@@ -211,10 +213,14 @@ class FullDiskTest {
   @Test
   void etcdsKeysThatAreCompactedAtTheRevisionOfTheirDeletion() throws Exception {
     fill(LARGE, FullDiskTest::putInEtcd, SPACE_EXCEEDED);
+    assertThat(etcd.getMaintenanceClient().listAlarms().get().getAlarms()).map(AlarmMember::getAlarmType).containsExactly(AlarmType.NOSPACE);
+    assertThat(node.expect("GET", "/v1/cluster", "")).contains("the disk is full");
+    node.expect("GET", "/readyz/traffic", "");
 
     long revision = deleteInEtcd();
     etcd.getKVClient().compact(revision, CompactOption.builder().withCompactPhysical(true).build()).get();
 
+    Await.until("the alarm ends", () -> etcd.getMaintenanceClient().listAlarms().get().getAlarms().isEmpty());
     LARGE.half().write(FullDiskTest::putInEtcd);
     List<WatchEvent> deletions = new CopyOnWriteArrayList<>();
     WatchOption fromFloor = WatchOption.builder().isPrefix(true).withRevision(revision).withPrevKV(true).withNoPut(true).build();
