@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param served connections that have sent a request
  * @param watchers requests that wait for changes
- * @param spare connections beyond those, which have sent no request yet or are about to get a 503
+ * @param spare connections beyond those, which have sent no request yet, serve one probe, or are about to get a 503
  */
 public record ConnectionBudget(int served, int watchers, int spare) {
   public static final String MAX_CONNECTIONS = "flotilla.http.max-connections";

@@ -7,9 +7,11 @@ import java.util.concurrent.CompletionStage;
  * One method on one path of the REST API. The server checks the caller against {@code required} before the handler runs.
  *
  * @param isLoad whether its requests count as the load of clients in the console's charts
+ * @param isProbe whether it is also served beyond the limit of connections
  * @param epilogue sees each response of the route, even the refusals that the handler never saw
  */
-public record Route(String method, PathTemplate template, RequiredPermission required, Handler handler, boolean isLoad, Epilogue epilogue) {
+public record Route(String method, PathTemplate template, RequiredPermission required, Handler handler, boolean isLoad,
+    boolean isProbe, Epilogue epilogue) {
   /** Answers a request, or throws a {@link RefusedException}. It must not block. */
   @FunctionalInterface
   public interface Handler {
@@ -44,15 +46,19 @@ public record Route(String method, PathTemplate template, RequiredPermission req
   }
 
   private static Route of(String method, String template, RequiredPermission required, Handler handler) {
-    return new Route(method, PathTemplate.of(template), required, handler, false, (_, response) -> response);
+    return new Route(method, PathTemplate.of(template), required, handler, false, false, (_, response) -> response);
   }
 
   public Route asLoad() {
-    return new Route(method, template, required, handler, true, epilogue);
+    return new Route(method, template, required, handler, true, isProbe, epilogue);
+  }
+
+  public Route asProbe() {
+    return new Route(method, template, required, handler, isLoad, true, epilogue);
   }
 
   public Route withEpilogue(Epilogue other) {
-    return new Route(method, template, required, handler, isLoad, other);
+    return new Route(method, template, required, handler, isLoad, isProbe, other);
   }
 
   @Override

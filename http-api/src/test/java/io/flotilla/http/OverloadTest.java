@@ -192,12 +192,26 @@ class OverloadTest {
         RawConnection first = server.connect()) {
       assertThat(first.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(200);
       try (RawConnection second = server.connect()) {
-        RawConnection.Response refused = second.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive();
+        RawConnection.Response refused = second.send("GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n").receive();
 
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.headers()).containsKey("retry-after").containsEntry("connection", "close");
         assertThat(refused.body()).contains("1 connections");
         assertThat(second.isClosedByServer()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void probesAreServedBeyondTheLimitAndTheirConnectionsAreClosed() {
+    try (TestServer server = new TestServer("flotilla.http.max-connections = 1");
+        RawConnection idle = server.connect()) {
+      assertThat(idle.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(200);
+      for (String path : List.of("/livez", "/readyz", "/readyz/traffic", "/metrics")) {
+        try (RawConnection probe = server.connect()) {
+          assertThat(probe.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).as(path).isEqualTo(200);
+          assertThat(probe.isClosedByServer()).isTrue();
+        }
       }
     }
   }

@@ -9,6 +9,7 @@ import io.flotilla.http.HttpSettings;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.port.TcpServer;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.socket.PortSettings;
@@ -128,6 +129,7 @@ class BudgetsTest {
     sum.addConnections(http.maxConnections(), 40 * KIB + tlsBytes, bufferBytes, 1);
     sum.addConnections(http.maxWatchers(), 32 * KIB + tlsBytes, bufferBytes, 1);
     sum.addConnections(http.spareConnections(), 20 * KIB + tlsBytes, 0, 1);
+    sum.addConnections(TcpServer.SPARE_CONNECTIONS, 64 * KIB, bufferBytes, 0); // Some of those have unread metrics.
   }
 
   private static void addFiles(Sum sum, Config config, ProcessLimits limits, long tlsBytes) {
@@ -149,16 +151,19 @@ class BudgetsTest {
     long answerAndEventBytes = 2L * settings.gateway().maxHeldBytes() + 4 * MIB + config.getBytes("flotilla.kv.max-pending-answer-size");
     sum.add(requestBytes + answerAndEventBytes, port.maxUnsentBytes() * 5 / 4 + NETTY_CHUNK_BYTES);
     sum.add(512L * settings.gateway().maxWatches(), 0);
-    sum.addConnections(port.maxConnections(), (hasTls ? 28 : 7) * KIB, 0, 1);
+    sum.addConnections(port.maxConnections() + TcpServer.SPARE_CONNECTIONS, (hasTls ? 28 : 7) * KIB, 0, 1);
   }
 
   /** The sizes of a connection, a call and a watcher are estimates from their objects and windows. */
   private static void addEtcd(Sum sum, EtcdSettings settings, boolean hasTls) {
-    long allowanceBytes = io.flotilla.etcd.socket.PortSettings.ALLOWANCE_BYTES + settings.gateway().answerAllowanceBytes();
+    long allowanceBytes = io.flotilla.etcd.socket.PortSettings.ALLOWANCE_BYTES + settings.gateway().answerAllowanceBytes()
+        + io.flotilla.etcd.socket.PortSettings.PROBE_ALLOWANCE_BYTES;
     sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(),
         settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
     sum.add(4 * KIB * settings.port().maxCalls() + 640L * settings.gateway().maxWatchers(), 0);
-    sum.addConnections(settings.port().maxConnections(), (hasTls ? 80 : 20) * KIB + allowanceBytes, 16 * KIB, 1);
+    sum.add(io.flotilla.etcd.socket.PortSettings.PROBE_BYTES, 0);
+    sum.addConnections(settings.port().maxConnections() + TcpServer.SPARE_CONNECTIONS,
+        (hasTls ? 80 : 20) * KIB + allowanceBytes, 16 * KIB, 1);
   }
 
   @ParameterizedTest

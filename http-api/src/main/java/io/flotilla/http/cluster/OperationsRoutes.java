@@ -46,10 +46,10 @@ public final class OperationsRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/livez", RequiredPermission.NOTHING, this::livez),
-        Route.get("/readyz", RequiredPermission.NOTHING, call -> readyz(call, UnaryOperator.identity())),
-        Route.get("/readyz/traffic", RequiredPermission.NOTHING, call -> readyz(call, this::forTraffic)),
-        Route.get("/metrics", RequiredPermission.NAME, this::metrics));
+        Route.get("/livez", RequiredPermission.NOTHING, this::livez).asProbe(),
+        Route.get("/readyz", RequiredPermission.NOTHING, call -> readyz(call, UnaryOperator.identity())).asProbe(),
+        Route.get("/readyz/traffic", RequiredPermission.NOTHING, call -> readyz(call, this::forTraffic)).asProbe(),
+        Route.get("/metrics", RequiredPermission.NAME, this::metrics).asProbe());
   }
 
   private CompletionStage<Response> livez(Call call) {

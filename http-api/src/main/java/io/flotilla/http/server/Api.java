@@ -76,12 +76,20 @@ final class Api {
 
   /** Answers a request on a connection beyond the limit. */
   CompletionStage<Response> turnAway(Request request) {
+    Response refusal = callOf(request).map(call -> call.route().epilogue().apply(call, tooManyConnections))
+        .orElse(tooManyConnections);
+    return CompletableFuture.completedFuture(uncached(method(request), refusal));
+  }
+
+  boolean isProbe(Request request) {
+    return callOf(request).map(call -> call.route().isProbe()).orElse(false);
+  }
+
+  private Optional<Call> callOf(Request request) {
     Target target = Target.parse(request.target());
     String method = method(request);
-    Optional<Call> call = routes.find(target.segments(), method).map(found -> found.routes().get(method))
+    return routes.find(target.segments(), method).map(found -> found.routes().get(method))
         .map(route -> new Call(route, target, request, Caller.STRANGER));
-    Response refusal = call.map(known -> known.route().epilogue().apply(known, tooManyConnections)).orElse(tooManyConnections);
-    return CompletableFuture.completedFuture(uncached(method, refusal));
   }
 
   private static Problem noRoute(Optional<Resource> resource, String method) {

@@ -1,6 +1,9 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.Watchers;
+import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.Link;
+import io.flotilla.port.TcpServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +17,8 @@ final class Connections {
 
   private final int max;
   private final Watchers watchers;
+  private final ConnectionLimit probes =
+      new ConnectionLimit("probes at a full HTTP port", () -> TcpServer.SPARE_CONNECTIONS, System::nanoTime);
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger served = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
@@ -36,10 +41,22 @@ final class Connections {
 
   /** A connection has sent its first request. False if it exceeds the limit. Idle connections do not count, so they cannot lock clients out. */
   boolean admit() {
-    return served.incrementAndGet() - watchers.count() <= max;
+    int limit = max + watchers.count();
+    return served.getAndUpdate(count -> count < limit ? count + 1 : count) < limit;
   }
 
-  /** A connection for which {@link #admit} was called takes no more requests. */
+  /** A probe beyond the limit may displace the oldest such probe. Otherwise unread metrics could fill the memory. */
+  void admitProbe(Link link) {
+    ConnectionLimit.Place place = probes.admit(link.peer(), link::closeSoon);
+    var _ = link.closed().thenRun(place::release);
+  }
+
+  /** The places that are not spare. A connection stays admitted after its long poll, so they can exceed the limit. */
+  int places() {
+    return Math.max(served.get(), max + watchers.count());
+  }
+
+  /** An admitted connection takes no more requests. */
   void dismiss() {
     served.decrementAndGet();
   }

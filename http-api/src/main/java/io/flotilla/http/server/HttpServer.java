@@ -70,7 +70,7 @@ public final class HttpServer {
     Connections connections = new Connections(settings.maxConnections(), watchers);
     Api api = new Api(setup, new HttpMetrics(setup.metrics(), setup.http().budget(), connections, watchers));
     ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS,
-        () -> settings.maxConnections() + settings.spareConnections() + watchers.count(), System::nanoTime);
+        () -> connections.places() + settings.spareConnections(), System::nanoTime);
     Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty()));
     TcpServer.Setup port = new TcpServer.Setup(loops.all(), new InetSocketAddress(settings.host(), settings.port()),
         settings.protocol().backlog(), tls, Optional.of(limit));

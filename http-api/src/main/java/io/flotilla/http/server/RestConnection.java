@@ -60,9 +60,8 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private Optional<IncomingBody> body = Optional.empty();
   private Optional<ResponseWriter> writer = Optional.empty();
   private boolean isBusy;
-  /** From its first request until its last response, the connection counts towards the limit. */
+  /** From its first request until its last response, the connection counts towards the limit, if that has room. */
   private boolean isCounted;
-  private boolean isWithinLimit;
   private boolean hasInputEnded;
   private boolean isAdvancing;
   private boolean awaitsTurn;
@@ -219,19 +218,34 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   private void begin(RequestParser.Head head) {
     if (!isCounted) {
-      isCounted = true;
-      isWithinLimit = connections.admit();
-      link.keepPlace();
-      link.cancelDeadline();
+      onFirstRequest();
     }
     isBusy = true;
     connections.busy();
     IncomingBody incoming = new IncomingBody(head.message(), link, this, parser, shared.settings);
     IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link);
     body = Optional.of(request.body());
-    Function<Request, CompletionStage<Response>> handler = isWithinLimit ? shared.api::handle : shared.api::turnAway;
+    Function<Request, CompletionStage<Response>> handler = isCounted ? shared.api::handle : this::handleBeyondLimit;
     var _ = CompletableFuture.completedFuture(request).thenCompose(handler)
         .whenComplete((response, bug) -> deliver(request, bug == null ? response : Api.failed(request, bug)));
+  }
+
+  /** New connections may displace one beyond the limit. Otherwise refused uploads could lock probes out. */
+  private void onFirstRequest() {
+    link.cancelDeadline();
+    isCounted = connections.admit();
+    if (isCounted) {
+      link.keepPlace();
+    }
+  }
+
+  /** Probes are served, because an orchestrator would otherwise restart a node that is only busy. */
+  private CompletionStage<Response> handleBeyondLimit(Request request) {
+    if (!shared.api.isProbe(request)) {
+      return shared.api.turnAway(request);
+    }
+    connections.admitProbe(link);
+    return shared.api.handle(request);
   }
 
   private CallMemory newMemory() {
@@ -256,7 +270,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   private void respond(IncomingRequest request, Response response) {
     boolean endsWithConnection = response.content() instanceof Content.Streamed streamed && (!streamed.endsSoon() || request.isHttp10());
-    boolean takesMore = isWithinLimit && !connections.isStopping() && request.body().isComplete();
+    boolean takesMore = isCounted && !connections.isStopping() && request.body().isComplete();
     boolean keepsAlive = takesMore && request.wantsToKeepAlive() && !endsWithConnection;
     write(response, request.memory(), new ResponseWriter.Framing(request.method().equals("HEAD"), request.isHttp10(), keepsAlive));
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
 /** One accepted connection. It hides what differs with TLS. Thread-safe, except for the deadline, which belongs to the channel's thread. */
@@ -50,6 +51,15 @@ public final class Link {
   /** Empty without TLS. It has the client's certificate once the first bytes have been received. */
   public Optional<SSLSession> tlsSession() {
     return tls.map(handler -> handler.engine().getSession());
+  }
+
+  /** Replaces the protocols that TLS may choose, best first. Call it before the connection's first bytes are read. */
+  public void offerProtocols(String... names) {
+    tls.map(SslHandler::engine).ifPresent(engine -> {
+      SSLParameters parameters = engine.getSSLParameters();
+      parameters.setApplicationProtocols(names);
+      engine.setSSLParameters(parameters);
+    });
   }
 
   /** The connection is in use, so new ones no longer displace it. */

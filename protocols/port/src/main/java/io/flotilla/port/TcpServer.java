@@ -31,6 +31,9 @@ import jdk.net.ExtendedSocketOptions;
 
 /** Listens on a port, and passes each connection to a protocol. Thread-safe. */
 public final class TcpServer {
+  /** The most probes that a port serves at a time beyond its limit of connections. */
+  public static final int SPARE_CONNECTIONS = 16;
+
   /** Between two such turns, a thread serves all its connections. With Netty's 16, a burst of clients would wait for many of those rounds. */
   private static final int ACCEPTS_IN_A_ROW = 256;
   /**

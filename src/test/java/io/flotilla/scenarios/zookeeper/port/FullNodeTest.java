@@ -2,6 +2,7 @@ package io.flotilla.scenarios.zookeeper.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.port.TcpServer;
 import io.flotilla.scenarios.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +63,23 @@ class FullNodeTest {
 
     assertThat(node.metric("connections")).isLessThanOrEqualTo(5);
     assertThat(served.exists("/")).isZero();
+  }
+
+  @Test
+  void aFullPortAnswersFourLetterWordsButOpensNoSession() throws Exception {
+    Await.until("silent connections fill the port", () -> {
+      for (int number = 0; number < 2 * TcpServer.SPARE_CONNECTIONS; number++) {
+        node.socket();
+      }
+      assertThat(node.ask("ruok")).isEqualTo("imok");
+      assertThat(node.ask("mntr")).contains("zk_version");
+      RawClient further = node.socket();
+      boolean hasSession = further.openSession(); // On a slow machine, the silent ones may have timed out.
+      if (hasSession) {
+        assertThat(further.call(OpCode.closeSession)).isZero();
+      }
+      return !hasSession;
+    });
   }
 
   /** The client must not hear "expired", because it may try again. */

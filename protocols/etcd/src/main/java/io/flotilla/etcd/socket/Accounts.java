@@ -9,9 +9,10 @@ import java.util.List;
  *
  * @param calls counts calls, and not bytes
  * @param paused for what a client may still send after the port has stopped reading its call
+ * @param probes for the answers to probes and scrapes, which calls must not keep out
  */
-record Accounts(Account calls, Account requests, Account paused, Account answers) {
+record Accounts(Account calls, Account requests, Account paused, Account answers, Account probes) {
   void logIn(User user) {
-    List.of(calls, requests, paused, answers).forEach(account -> account.logIn(user));
+    List.of(calls, requests, paused, answers, probes).forEach(account -> account.logIn(user));
   }
 }

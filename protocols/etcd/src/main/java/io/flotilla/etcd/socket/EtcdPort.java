@@ -80,8 +80,8 @@ public final class EtcdPort implements Service {
   private static TcpServer listen(PortSettings settings, EventLoops loops, TcpServer.Protocol protocol) {
     Optional<ServerTls> tls =
         settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
-    ConnectionLimit limit = new ConnectionLimit("flotilla.etcd.max-connections", settings::maxConnections,
-        System::nanoTime);
+    ConnectionLimit limit = new ConnectionLimit(Places.SETTING,
+        () -> settings.maxConnections() + TcpServer.SPARE_CONNECTIONS, System::nanoTime);
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
     try {
       return new TcpServer(new TcpServer.Setup(loops.all(), address, BACKLOG, tls, Optional.of(limit)), protocol);

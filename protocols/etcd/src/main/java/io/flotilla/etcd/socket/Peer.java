@@ -13,6 +13,8 @@ final class Peer {
   /** Empty until a caller has proved a name. */
   Optional<User> user = Optional.empty();
   final Optional<String> certificateName;
+  /** Whether it has one of the {@link Places}. */
+  boolean hasPlace;
   private boolean isFlushDue;
 
   Peer(Link link, Accounts accounts, Optional<String> certificateName) {

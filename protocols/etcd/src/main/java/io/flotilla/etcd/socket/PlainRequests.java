@@ -64,7 +64,7 @@ final class PlainRequests {
   }
 
   private static CompletionStage<Void> send(Peer peer, Outlet outlet, PlainAnswer answer) {
-    Share memory = peer.accounts.requests().newShare(() -> peer.execute(outlet::abort));
+    Share memory = peer.accounts.probes().newShare(() -> peer.execute(outlet::abort));
     if (!memory.tryGrow(answer.body().length)) {
       return JsonCall.refuse(outlet, EtcdError.TOO_MANY_REQUESTS);
     }

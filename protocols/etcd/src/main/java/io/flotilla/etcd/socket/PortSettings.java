@@ -12,4 +12,8 @@ public record PortSettings(String host, int port, int maxConnections, int maxCal
     long maxBytesInFlight, Optional<TlsSettings> tls) {
   /** What a connection may hold of requests, whatever the others hold. */
   public static final int ALLOWANCE_BYTES = 8 * 1024;
+  /** For the unread answers to probes and scrapes, of all connections. */
+  public static final int PROBE_BYTES = 512 * 1024;
+  /** Enough for the answer to one probe, whatever the scrapes hold. */
+  public static final int PROBE_ALLOWANCE_BYTES = 512;
 }

@@ -18,16 +18,24 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells HTTP/2 from HTTP/1.1 by the first bytes, with TLS too. Then it puts the handler of that protocol in its own
  * place.
+ *
+ * <p>A full port speaks only HTTP/1.1 on new connections. After the first frame of HTTP/2, a gRPC client would count the
+ * node as usable, and would send it calls that other nodes could serve.
  */
 final class ProtocolChooser extends ByteToMessageDecoder {
   private static final String HTTP2_START = "PRI ";
 
   private final Link link;
   private final Requests requests;
+  private final boolean isSpare;
 
   ProtocolChooser(Link link, Requests requests) {
     this.link = link;
     this.requests = requests;
+    isSpare = requests.places().areTaken();
+    if (isSpare) {
+      link.offerProtocols("http/1.1", "h2");
+    }
     link.setDeadline(Requests.ARRIVAL_LIMIT, link::closeNow);
   }
 
@@ -35,6 +43,11 @@ final class ProtocolChooser extends ByteToMessageDecoder {
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.readableBytes() >= HTTP2_START.length()) {
       boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
+      if (isHttp2 && isSpare) {
+        in.skipBytes(in.readableBytes());
+        requests.places().turnAway(link);
+        return;
+      }
       Peer peer = new Peer(link, requests.newAccounts(), link.tlsSession().flatMap(CommonName::of));
       context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests),
           new Ending(link));

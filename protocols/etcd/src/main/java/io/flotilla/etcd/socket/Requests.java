@@ -30,11 +30,15 @@ final class Requests {
   private final FairBudget calls;
   private final FairBudget memory;
   private final FairBudget paused;
+  private final FairBudget probes =
+      new FairBudget(PortSettings.PROBE_BYTES, PortSettings.PROBE_ALLOWANCE_BYTES, System::nanoTime);
+  private final Places places;
 
   Requests(PortSettings settings, Gateway gateway, PortMetrics metrics) {
     this.settings = settings;
     this.gateway = gateway;
     this.metrics = metrics;
+    places = new Places(settings.maxConnections());
     plain = new PlainRequests(gateway, metrics);
     calls = new FairBudget(settings.maxCalls(), 1, System::nanoTime); // So strangers cannot keep a client from its login.
     memory = new FairBudget(settings.maxBytesInFlight(), PortSettings.ALLOWANCE_BYTES, System::nanoTime);
@@ -53,9 +57,13 @@ final class Requests {
     return metrics;
   }
 
+  Places places() {
+    return places;
+  }
+
   Accounts newAccounts() {
     return new Accounts(calls.newAccount(User.STRANGER), memory.newAccount(User.STRANGER), paused.newAccount(User.STRANGER),
-        gateway.newAccount(User.STRANGER));
+        gateway.newAccount(User.STRANGER), probes.newAccount(User.STRANGER));
   }
 
   FairBudget memory() {
@@ -79,6 +87,10 @@ final class Requests {
       Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path))
           .orElseThrow(() -> refusalOf(path, isGrpc).exception());
       var _ = recognise(head);
+      if (!head.peer().hasPlace && places.areTaken()) {
+        places.turnAway(head.peer().link);
+        return Incoming.IGNORED;
+      }
       PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
       if (!call.tryTakePlace()) {
         throw gateway.refuse(method, EtcdError.TOO_MANY_REQUESTS);
@@ -101,8 +113,8 @@ final class Requests {
       if (!user.equals(peer.user)) {
         peer.user = user;
         peer.accounts.logIn(user.get());
-        peer.link.keepPlace();
       }
+      places.maybeGiveTo(peer);
       return Optional.empty();
     } catch (EtcdException nameless) {
       return peer.user.isPresent() ? Optional.empty() : Optional.of(nameless.error());

@@ -73,7 +73,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     if (sockets.maybeAdd(this)) {
       abortAfter(HANDSHAKE_LIMIT);
     } else {
-      abort(CloseReason.TOO_MANY_CONNECTIONS);
+      sockets.addSpare(this);
+      link.setDeadline(HANDSHAKE_LIMIT, () -> abort(CloseReason.TOO_MANY_CONNECTIONS));
     }
   }
 
@@ -97,6 +98,10 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     updateAwaitsClient();
     if (!frames.isEmpty()) {
       if (identities.isEmpty()) {
+        if (sockets.isSpare(this)) {
+          abort(CloseReason.TOO_MANY_CONNECTIONS);
+          return;
+        }
         onHandshake();
       }
       sockets.onReceived(frames.size());

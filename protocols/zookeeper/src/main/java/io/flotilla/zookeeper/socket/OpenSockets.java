@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.port.PacedTasks;
+import io.flotilla.port.TcpServer;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.netty.buffer.ByteBufAllocator;
@@ -27,6 +28,8 @@ final class OpenSockets {
   private final FairBudget room;
   private final ReadSizes readSizes;
   private final Set<NettySocket> open = new HashSet<>();
+  /** The connections beyond the limit, oldest first. They may only send a four-letter word. */
+  private final SequencedSet<NettySocket> spare = new LinkedHashSet<>();
   /** The connections with unsent bytes. The first one has waited longest for its client. */
   private final SequencedSet<NettySocket> sending = new LinkedHashSet<>();
   private final Map<CloseReason, Long> closed = new EnumMap<>(CloseReason.class);
@@ -61,8 +64,21 @@ final class OpenSockets {
     return open.size() < settings.maxConnections() && open.add(socket);
   }
 
+  /** The oldest spare connection makes room, so silent ones cannot lock a probe out. */
+  void addSpare(NettySocket socket) {
+    if (spare.size() == TcpServer.SPARE_CONNECTIONS) {
+      spare.removeFirst().abort(CloseReason.TOO_MANY_CONNECTIONS);
+    }
+    spare.add(socket);
+  }
+
+  boolean isSpare(NettySocket socket) {
+    return spare.contains(socket);
+  }
+
   void onClosed(NettySocket socket, CloseReason reason) {
     open.remove(socket);
+    spare.remove(socket);
     closed.merge(reason, 1L, Long::sum);
   }
 
@@ -92,6 +108,7 @@ final class OpenSockets {
   }
 
   void closeAll(CloseReason reason) {
+    List.copyOf(spare).forEach(socket -> socket.abort(reason));
     List.copyOf(open).forEach(socket -> socket.abort(reason));
   }
 
