@@ -80,6 +80,7 @@ public final class FileService implements Service {
     node.repeat("probing", () -> {
       node.client().closeOld();
       node.avoided().probe(node.presence().roster(), node.client());
+      node.presence().refreshIfStalled();
     });
   }
 
@@ -130,6 +131,7 @@ public final class FileService implements Service {
   public CompletionStage<?> stop() {
     CompletionStage<?> stopped = node.threads().stop();
     node.platform().network().close();
+    node.disk().close();
     return stopped;
   }
 }

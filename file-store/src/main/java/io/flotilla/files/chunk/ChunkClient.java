@@ -46,7 +46,7 @@ public final class ChunkClient {
     });
   }
 
-  /** Empty if the node does not answer. */
+  /** Empty if the node does not answer, or its disk is stalled. */
   public Optional<NodeStatus> probe(ChunkPort port, Frame.Probe probe) {
     try {
       return ask(port, link -> {

@@ -51,7 +51,7 @@ public final class ChunkServer {
         Frame frame = link.receive();
         switch (frame) {
           case Frame.Read(var group) -> onRead(group);
-          case Frame.Probe probe -> link.send(new Frame.Status(probes.apply(probe)));
+          case Frame.Probe probe -> onProbe(probe);
           case Frame.Begin begin -> onBegin(begin);
           case Frame.Hello _, Frame.Write _, Frame.Sync _, Frame.Confirmed _, Frame.Failed _, Frame.Good _, Frame.Status _ ->
               throw FrameLink.unexpected(frame);
@@ -59,8 +59,15 @@ public final class ChunkServer {
       }
     }
 
+    /** Writers avoid a node that has failed until it sends its status. */
+    private void onProbe(Frame.Probe probe) throws IOException {
+      link.send(chains.local().isStalled()
+          ? new Frame.Failed(chains.self(), LocalChunks.STALLED)
+          : new Frame.Status(probes.apply(probe)));
+    }
+
     private void onRead(Piece group) throws IOException {
-      OptionalInt good = chains.local().read(group, bufferFor(group), 0);
+      OptionalInt good = chains.local().isStalled() ? OptionalInt.empty() : chains.local().read(group, bufferFor(group), 0);
       link.send(good.isPresent()
           ? new Frame.Good(good.getAsInt())
           : new Frame.Failed(chains.self(), "cannot read its file"));

@@ -31,7 +31,10 @@ public sealed interface Frame {
   /** The block group's blocks before the first bad one follow the frame. */
   record Good(int length) implements Frame {}
 
-  /** Asks for the node's {@link Status}. With {@code scrubsNow}, the node first begins to check all its chunks. */
+  /**
+   * Asks for the node's {@link Status}, or {@link Failed} if its disk is stalled. With {@code scrubsNow}, the node first
+   * begins to check all its chunks.
+   */
   record Probe(boolean scrubsNow) implements Frame {}
 
   record Status(NodeStatus status) implements Frame {}

@@ -11,11 +11,14 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads this node's files with their checksums, and remembers which ones a round must rebuild. Thread-safe. */
 public final class LocalChunks {
+  public static final String STALLED = "its disk is stalled";
+
   private static final Logger LOG = LoggerFactory.getLogger(LocalChunks.class);
 
   private interface Read {
@@ -24,11 +27,13 @@ public final class LocalChunks {
 
   private final ChunkDisk disk;
   private final long reserveBytes;
+  private final BooleanSupplier isStalled;
   private final NavigableSet<Long> suspects = new ConcurrentSkipListSet<>();
 
-  public LocalChunks(ChunkDisk disk, long reserveBytes) {
+  public LocalChunks(ChunkDisk disk, long reserveBytes, BooleanSupplier isStalled) {
     this.disk = disk;
     this.reserveBytes = reserveBytes;
+    this.isStalled = isStalled;
   }
 
   /**
@@ -89,7 +94,19 @@ public final class LocalChunks {
     return disk.freeBytes() < reserveBytes;
   }
 
+  /** Whether a call of the disk would probably hang. Requests then use other nodes. */
+  public boolean isStalled() {
+    return isStalled.getAsBoolean();
+  }
+
+  void throwIfStalled() throws IOException {
+    if (isStalled()) {
+      throw new IOException(STALLED);
+    }
+  }
+
   ChunkDisk.NewFile create(long chunk) throws IOException {
+    throwIfStalled();
     if (isFull()) {
       throw new IOException("its disk is full");
     }

@@ -11,11 +11,13 @@ final class Member implements Chain {
   private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
   private final String self;
+  private final LocalChunks local;
   private final ChunkDisk.NewFile file;
   private final Chain successor;
 
-  private Member(String self, ChunkDisk.NewFile file, Chain successor) {
+  private Member(String self, LocalChunks local, ChunkDisk.NewFile file, Chain successor) {
     this.self = self;
+    this.local = local;
     this.file = file;
     this.successor = successor;
   }
@@ -25,7 +27,7 @@ final class Member implements Chain {
     Chain opened = successor;
     try {
       ChunkDisk.NewFile file = local.create(chunk);
-      opened = new Member(self, file, successor);
+      opened = new Member(self, local, file, successor);
       file.write(0, new ChunkHeader(chunk, ChunkHeader.ALL).encode(), ChunkHeader.BYTES);
       return opened;
     } catch (IOException failure) {
@@ -38,6 +40,7 @@ final class Member implements Chain {
   public void write(Piece group, byte[] blocks) throws MemberFailure {
     successor.write(group, blocks);
     try {
+      local.throwIfStalled();
       file.write(group.offset(), blocks, group.storedBytes());
     } catch (IOException failure) {
       throw new MemberFailure(self, failure);
@@ -48,6 +51,7 @@ final class Member implements Chain {
   public Confirmation sync() throws MemberFailure {
     Confirmation ofSuccessor = successor.sync();
     try {
+      local.throwIfStalled();
       file.sync();
     } catch (IOException failure) {
       throw new MemberFailure(self, failure);

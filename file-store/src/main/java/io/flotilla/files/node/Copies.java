@@ -37,6 +37,9 @@ public final class Copies {
 
   /** Fills the buffer with the block group's blocks after the first {@code known} bytes of data. Returns whether each has a good copy. */
   public boolean read(Piece group, int known, byte[] buffer) {
+    if (node.local().isStalled() && sources.remove(node.self())) {
+      sources.addLast(node.self()); // Waiting for the disk is still better than failing.
+    }
     int good = known;
     for (int before = -1; before < good && good < group.length(); ) {
       before = good;
@@ -51,8 +54,8 @@ public final class Copies {
     return good == group.length();
   }
 
-  public boolean hasOwn() {
-    return chain.contains(node.self());
+  public boolean prefersOwn() {
+    return chain.contains(node.self()) && !node.local().isStalled();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.flotilla.files.node;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
 import io.flotilla.files.chunk.ChunkClient;
@@ -34,10 +35,12 @@ public record FileNode(FileSettings settings, Chains chains, NamespaceClient nam
   }
 
   /** All requests to Raft groups go through {@code groups}. */
-  public static FileNode of(NodeContext node, GroupClient groups, FilePlatform platform, FileSettings settings) {
+  public static FileNode of(NodeContext node, GroupClient groups, FilePlatform unwatched, FileSettings settings) {
+    WatchedDisk disk = new WatchedDisk(unwatched.disk(), NodeHealth.watchdogOf(node));
+    FilePlatform platform = unwatched.withDisk(disk);
     RandomGenerator random = node.newRandom();
     Supplier<UUID> ids = () -> new UUID(random.nextLong(), random.nextLong());
-    LocalChunks local = new LocalChunks(platform.disk(), settings.reserveBytes());
+    LocalChunks local = new LocalChunks(disk, settings.reserveBytes(), disk::isStalled);
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
     NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings,
         node::folderLevel);

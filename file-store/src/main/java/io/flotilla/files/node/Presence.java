@@ -69,10 +69,7 @@ public final class Presence {
 
   /** Brings the namespace's entry of this node and the roster up to date. Only one thread may call this. */
   public void refresh() throws IOException {
-    CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
-    if (chains.platform().threads().await(newer, REGISTRY_LIMIT)) {
-      newer.join().ifPresent(read -> registry = read);
-    }
+    readRegistry();
     NamespaceReply.Nodes nodes = readNodes();
     if (!ownsFolder && !mayOwnFolder(nodes.tableId())) {
       return;
@@ -88,6 +85,21 @@ public final class Presence {
     ownsFolder = true;
     if (registry.nodes().containsKey(port.node())) {
       use(nodes);
+    }
+  }
+
+  /** Keeps the roster up to date while {@link #refresh} may be waiting for the disk. */
+  public void refreshIfStalled() {
+    if (chains.local().isStalled()) {
+      readRegistry();
+      var _ = withLatestPorts();
+    }
+  }
+
+  private void readRegistry() {
+    CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
+    if (chains.platform().threads().await(newer, REGISTRY_LIMIT)) {
+      newer.join().ifPresent(read -> registry = read);
     }
   }
 

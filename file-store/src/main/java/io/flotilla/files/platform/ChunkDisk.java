@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /** A node's files, by the ids of their chunks. A user's key is never part of a path. Thread-safe. */
 public interface ChunkDisk {
@@ -57,4 +58,10 @@ public interface ChunkDisk {
   long capacityBytes() throws IOException;
 
   long freeBytes() throws IOException;
+
+  /** Begins a small write with a sync, and does not block. The result is done once the disk has answered. */
+  CompletionStage<?> probe();
+
+  /** Frees what the probes use. Does not block. */
+  void close();
 }

@@ -8,7 +8,9 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.flotilla.files.platform.ChunkDisk;
+import io.flotilla.os.CarrierLimit;
 import io.flotilla.os.DurableFiles;
+import io.flotilla.os.SyncProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,11 +40,13 @@ public final class ChunkFolder implements ChunkDisk {
 
   private final Path root;
   private final FileStore fileSystem;
+  private final SyncProbe probe;
 
   private ChunkFolder(Path root) throws IOException {
     this.root = root;
     createDurably(root);
     this.fileSystem = Files.getFileStore(root);
+    this.probe = new SyncProbe(root);
   }
 
   /** Creates the folder if needed, and deletes the rebuilds that a crash has left unfinished. The parent must exist. */
@@ -87,8 +92,11 @@ public final class ChunkFolder implements ChunkDisk {
 
   @Override
   public int read(long chunk, int position, byte[] into, int offset, int length) throws IOException {
+    return CarrierLimit.call(() -> fill(chunk, position, ByteBuffer.wrap(into, offset, length).slice()));
+  }
+
+  private int fill(long chunk, int position, ByteBuffer target) throws IOException {
     try (FileChannel file = FileChannel.open(pathOf(chunk), READ)) {
-      ByteBuffer target = ByteBuffer.wrap(into, offset, length).slice();
       while (target.hasRemaining() && file.read(target, (long) position + target.position()) >= 0) {
         // A read may return less than the file has.
       }
@@ -98,6 +106,10 @@ public final class ChunkFolder implements ChunkDisk {
 
   @Override
   public int read(long chunk, int position, ByteBuffer[] into) throws IOException {
+    return CarrierLimit.call(() -> fillAll(chunk, position, into));
+  }
+
+  private int fillAll(long chunk, int position, ByteBuffer[] into) throws IOException {
     try (FileChannel file = FileChannel.open(pathOf(chunk), READ)) {
       file.position(position);
       while (into[into.length - 1].hasRemaining() && file.read(into) >= 0) {
@@ -173,8 +185,20 @@ public final class ChunkFolder implements ChunkDisk {
 
   @Override
   public long freeBytes() throws IOException {
-    createDurably(root);
-    return fileSystem.getUsableSpace();
+    return CarrierLimit.call(() -> {
+      createDurably(root);
+      return fileSystem.getUsableSpace();
+    });
+  }
+
+  @Override
+  public CompletionStage<?> probe() {
+    return probe.start();
+  }
+
+  @Override
+  public void close() {
+    probe.close();
   }
 
   /** Synchronized, so that no thread uses a new folder before its name is durable. An operator may have removed even the root. */

@@ -70,9 +70,13 @@ public final class ProcessThreads implements Threads {
     return System.nanoTime();
   }
 
+  /** Interrupts on another thread. An interrupt closes the file that its target uses, and so waits for a disk that hangs. */
   @Override
   public CompletionStage<?> stop() {
-    pool.shutdownNow();
-    return CompletableFuture.runAsync(pool::close, Thread.ofVirtual()::start);
+    pool.shutdown();
+    return CompletableFuture.runAsync(() -> {
+      pool.shutdownNow();
+      pool.close();
+    }, Thread.ofPlatform().daemon().name("files: stop")::start);
   }
 }

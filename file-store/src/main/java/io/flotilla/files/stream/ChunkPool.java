@@ -1,6 +1,7 @@
 package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Chains;
+import io.flotilla.files.chunk.LocalChunks;
 import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceReply;
@@ -117,6 +118,17 @@ final class ChunkPool {
   private void onFailure(ChunkPort member, String reason) {
     node.avoided().add(member, reason);
     leaveOutdated();
+  }
+
+  /** No other member times out on the first one. So if its disk is stalled, this node must end the writes itself. */
+  void abandonStalled() {
+    for (OpenChunk chunk : all.values()) {
+      ChunkPort first = chunk.members.getFirst();
+      if (node.local().isStalled() && first.node().equals(node.self())) {
+        node.avoided().add(first, LocalChunks.STALLED);
+        chunk.fail(first.node() + ": " + LocalChunks.STALLED);
+      }
+    }
   }
 
   /** Leaves the chunks that are old, and those for which the node would now choose other members. */

@@ -95,7 +95,7 @@ public final class ObjectStream extends InputStream {
     Piece piece = nextPiece();
     long wanted = Math.min(remainingBytes, piece.length() - positionInPiece);
     boolean isAtWholeBlock = wanted >= Piece.BLOCK_BYTES && positionInPiece % Piece.BLOCK_BYTES == 0;
-    if (!isAtWholeBlock || copiesOf(piece.chunk()).filter(Copies::hasOwn).isEmpty()) {
+    if (!isAtWholeBlock || copiesOf(piece.chunk()).filter(Copies::prefersOwn).isEmpty()) {
       return false;
     }
     ByteBuffer room = out.room(Piece.BLOCK_BYTES);

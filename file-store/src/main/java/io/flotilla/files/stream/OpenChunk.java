@@ -37,6 +37,7 @@ final class OpenChunk {
   private CompletableFuture<Void> news = new CompletableFuture<>();
   private int endOffset = ChunkHeader.BYTES;
   private boolean isLeft;
+  private volatile boolean hasFailed;
   /** The writes whose bytes a request may still name, and does not pin yet. */
   private int uses;
 
@@ -86,7 +87,9 @@ final class OpenChunk {
     try (Chain chain = node.chains().begin(id, members)) {
       for (List<Write> batch = awaitBatch(); !batch.isEmpty(); batch = awaitBatch()) {
         for (Write write : batch) {
-          Blocks.addHeaders(write.group, write.buffer);
+          if (!maybeAddHeaders(write)) {
+            return;
+          }
           chain.write(write.group, write.buffer);
         }
         chain.sync().await();
@@ -94,11 +97,32 @@ final class OpenChunk {
       }
     } catch (MemberFailure failure) {
       reason = failure.node() + ": " + failure.getMessage();
-      members.stream().filter(port -> port.node().equals(failure.node())).forEach(port -> onFailure.accept(port, failure.getMessage()));
+      if (!hasFailed) { // After a stall, a healthy successor may have closed its connection.
+        members.stream().filter(port -> port.node().equals(failure.node()))
+            .forEach(port -> onFailure.accept(port, failure.getMessage()));
+      }
     } finally {
-      leave();
-      complete(Integer.MAX_VALUE, Optional.of(reason));
+      fail(reason);
     }
+  }
+
+  /**
+   * Fails all unconfirmed writes, also while the chunk's thread waits for the disk. That thread may still store one of
+   * them, with any bytes, but no object ever names its range.
+   */
+  synchronized void fail(String reason) {
+    hasFailed = true;
+    leave();
+    complete(Integer.MAX_VALUE, Optional.of(reason));
+  }
+
+  /** The buffer of a failed write may already belong to another chunk, whose checksums these headers would replace. */
+  private synchronized boolean maybeAddHeaders(Write write) {
+    if (hasFailed) {
+      return false;
+    }
+    Blocks.addHeaders(write.group, write.buffer);
+    return true;
   }
 
   /** Empty once the node has left the chunk, and all writes are confirmed. */

@@ -41,6 +41,7 @@ final class Pins {
 
   /** The chunks are chosen before the pieces are collected. So each piece in them that a request may still name is pinned by the seal. */
   void renew() {
+    pool.abandonStalled();
     pool.leaveOutdated();
     List<OpenChunk> finished = pool.all().stream().filter(OpenChunk::maySeal).toList();
     if (!finished.isEmpty() || isDue()) {

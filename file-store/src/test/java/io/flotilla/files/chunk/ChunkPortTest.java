@@ -48,7 +48,7 @@ class ChunkPortTest {
     ChunkDisk disk = ChunkFolder.open(folder.resolve(id));
     ChunkNetwork network = SocketNetwork.listen(new SocketNetwork.Settings("127.0.0.1", "127.0.0.1", 0, Optional.empty(), 100), threads);
     FilePlatform platform = new FilePlatform(threads, disk, network, InstantSource.system(), "secret");
-    nodes.add(new Chains(id, platform, new LocalChunks(disk, reserveBytes), timeout));
+    nodes.add(new Chains(id, platform, new LocalChunks(disk, reserveBytes, () -> false), timeout));
     return nodes.getLast();
   }
 

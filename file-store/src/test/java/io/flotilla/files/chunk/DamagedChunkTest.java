@@ -29,7 +29,7 @@ class DamagedChunkTest {
     for (int i = 0; i < 200; i++) {
       Files.write(file, intact);
       damage(file, intact.clone());
-      LocalChunks chunks = new LocalChunks(disk, 0);
+      LocalChunks chunks = new LocalChunks(disk, 0, () -> false);
       byte[] read = Blocks.newGroupBuffer();
       int good = Piece.storedBytes(chunks.read(PIECE, read, 0).orElseThrow());
       assertThat(Arrays.mismatch(read, 0, good, blocks, 0, good)).isNegative();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Disks that rot, fill up, or belong to another cluster. */
+/** Disks that rot, fill up, hang, or belong to another cluster. */
 final class DiskScenarios {
   private static final String TABLE_ID = "table-id";
 
@@ -105,6 +105,39 @@ final class DiskScenarios {
     story.expect(() -> !nearlyFull.hasDurably(dead), "a full node does not reclaim space");
     nodes.forEach(node -> story.disk(node).become(SimulatedDisk.State.HEALTHY));
     story.end();
+  }
+
+  /** A disk hangs, while it is idle or during writes. All nodes go on serving, and the node returns without a restart. */
+  static void diskHangs(World world) {
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare()
+        .withConfig("flotilla.raft.stall-timeout = 1 s, flotilla.files.scrub-interval = 1 s"));
+    Node stalled = story.anyNode();
+    story.running().forEach(node -> story.put(node, "before " + node, 100));
+    story.disk(stalled).freeze();
+    if (story.variant(2) == 0) {
+      story.running().stream().flatMap(node -> Stream.of(100, 100, 2 * Stage.CHUNK_BYTES)
+          .map(length -> story.begin(node, story.newPut(length + " at " + node, length)))).toList().forEach(story::expectSuccess);
+    }
+    world.advance(Duration.ofSeconds(2));
+    story.running().forEach(node -> expectNoTimeout(story, node));
+    world.node("n4").start();
+    story.awaitReady();
+    expectNoTimeout(story, world.node("n4"));
+    story.disk(stalled).thaw();
+    story.expect(() -> story.laws.chunkOf(story.put(stalled, "after", Stage.CHUNK_BYTES)).chain().contains(stalled.id()),
+        "the node gets no chunks after its stall");
+    story.operate(admin -> admin.setBalancing(true));
+    story.end();
+    require(story.service(stalled).admin().ownStatus().repairs().damagedBlocks() == 0, "Tidy at rest",
+        "%s takes its stall for damage", stalled);
+  }
+
+  private static void expectNoTimeout(FileStory story, Node node) {
+    long startNanos = story.world.nowNanos();
+    story.readAll(node);
+    story.put(node, "during " + node, 100);
+    Duration took = Duration.ofNanos(story.world.nowNanos() - startNanos);
+    require(took.compareTo(story.settings.memberTimeout()) < 0, "No pause", "the calls at %s took %s", node, took);
   }
 
   /** A node's folder has the id of another namespace, and a file that this namespace would call garbage. */

@@ -29,7 +29,8 @@ public final class FileScenarios {
         new Scenario("FS18", "SlowBackupOfFiles", BackupOfFiles::slowBackup),
         new Scenario("FS19", "RestoredBucket", BackupOfFiles::restoreBucket),
         new Scenario("FS20", "RightsToLock", world -> new LockRightsScenario(world).play()),
-        new Scenario("FS21", "RenameWithOldVersions", FolderScenarios::renameWithOldVersions));
+        new Scenario("FS21", "RenameWithOldVersions", FolderScenarios::renameWithOldVersions),
+        new Scenario("FS22", "ChunkDiskHangs", DiskScenarios::diskHangs));
   }
 
   public static Scenario swarm() {

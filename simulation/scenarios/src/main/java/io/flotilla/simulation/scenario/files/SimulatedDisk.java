@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -44,6 +46,7 @@ final class SimulatedDisk implements ChunkDisk {
   private final Set<Long> harmed = new HashSet<>();
   private State state = State.HEALTHY;
   private boolean failsReads;
+  private CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
   private long capacityBytes = USUAL_CAPACITY_BYTES;
 
   /** {@code onChange} gets each chunk whose file the node replaces or deletes. */
@@ -60,6 +63,17 @@ final class SimulatedDisk implements ChunkDisk {
       node.world().event("the disk for the chunks of %s is %s", node, next);
       state = next;
     }
+  }
+
+  /** From now on, all calls for chunks and for the free space hang until {@link #thaw}. */
+  void freeze() {
+    node.world().event("the disk for the chunks of %s hangs", node);
+    thawed = new CompletableFuture<>();
+  }
+
+  void thaw() {
+    node.world().event("the disk for the chunks of %s works again", node);
+    thawed.complete(null);
   }
 
   /** From its next start, the node is wanted for all chunks. */
@@ -178,6 +192,7 @@ final class SimulatedDisk implements ChunkDisk {
 
   @Override
   public long freeBytes() {
+    awaitThaw();
     return switch (state) {
       case HEALTHY, FAILING -> capacityBytes;
       case NEARLY_FULL -> RESERVE_BYTES - 1;
@@ -185,7 +200,22 @@ final class SimulatedDisk implements ChunkDisk {
     };
   }
 
+  @Override
+  public CompletionStage<?> probe() {
+    return thawed;
+  }
+
+  @Override
+  public void close() {}
+
+  private void awaitThaw() {
+    while (!thawed.isDone()) {
+      var _ = new SimulatedThreads(node).await(thawed, Duration.ofMinutes(1));
+    }
+  }
+
   private SimulatedFile readable(long chunk) throws IOException {
+    awaitThaw();
     if (state == State.FAILING) {
       throw new IOException("Input/output error");
     }
@@ -193,6 +223,7 @@ final class SimulatedDisk implements ChunkDisk {
   }
 
   private void checkWritable() throws IOException {
+    awaitThaw();
     if (state == State.FULL || state == State.FAILING) {
       throw new IOException("the disk is " + state);
     }
@@ -201,6 +232,7 @@ final class SimulatedDisk implements ChunkDisk {
   /** One call in four may take much longer than a command of the namespace. */
   private void takeTime() {
     new SimulatedThreads(node).sleep(Duration.ofNanos(random.nextLong(1, random.nextInt(4) == 0 ? 30_000_000 : 2_000_000)));
+    awaitThaw();
   }
 
   private final class OpenFile implements Replacement {

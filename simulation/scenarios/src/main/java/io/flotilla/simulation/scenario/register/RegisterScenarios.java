@@ -98,6 +98,12 @@ public final class RegisterScenarios {
       node.start();
       story.advance(20);
     }
+    for (Node node : story.world.nodes()) {
+      node.disk().freeze();
+      expectNoPause(story, THREE);
+      node.disk().thaw();
+      story.advance(20);
+    }
   }
 
   private static void expectNoPause(RegisterStory story, List<String> nodes) {
