@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.http.HttpContext;
@@ -27,6 +28,7 @@ import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.raft.Health;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
@@ -123,6 +125,9 @@ final class JobFrontend implements ServiceFrontend {
 
   /** The number of task slots. Nodes on the same machine share its processors, and tasks share the node's heap. */
   private int slots(NodeContext node) {
+    if (NodeHealth.watchdogOf(node).disk().health() == Health.STALLED) {
+      return 0; // Each task would hang until its timeout.
+    }
     String here = node.self().host() + ":";
     long neighbours = node.directory().latest().addresses().entrySet().stream()
         .filter(other -> !PeerId.isWitness(other.getKey()) && other.getValue().startsWith(here)).count();

@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalTaskRunner implements TaskRunner {
   private static final Logger LOG = LoggerFactory.getLogger(LocalTaskRunner.class);
+  /** For work that may wait for a disk that hangs. It must not hold a thread that serves requests or metrics. */
+  private static final Executor OWN_THREAD = work -> Thread.ofPlatform().daemon().name("mapreduce-cleanup").start(work);
 
   private final TaskEnvironment environment;
   private final TaskExecution execution;
@@ -86,7 +90,7 @@ public final class LocalTaskRunner implements TaskRunner {
     CompletableFuture<?>[] threads = ofJob.stream().map(attempt -> attempt.left).toArray(CompletableFuture[]::new);
     // Wait until the threads have ended. Otherwise they could write new files.
     Background.watch("The removal of a job's files",
-        CompletableFuture.allOf(threads).thenRunAsync(() -> environment.folder().removeJob(jobId)));
+        CompletableFuture.allOf(threads).thenRunAsync(() -> environment.folder().removeJob(jobId), OWN_THREAD));
   }
 
   @Override
@@ -123,6 +127,7 @@ public final class LocalTaskRunner implements TaskRunner {
     private final CompletableFuture<TaskOutcome> outcome = new CompletableFuture<>();
     /** Completes when the thread has ended. This may be later than the outcome, or never. */
     private final CompletableFuture<Void> left = new CompletableFuture<>();
+    private final AtomicBoolean isInterrupting = new AtomicBoolean();
 
     Attempt(TaskWork work, AttemptControl control) {
       this.work = work;
@@ -146,7 +151,13 @@ public final class LocalTaskRunner implements TaskRunner {
 
     private void cancel() {
       control.cancel();
-      thread.interrupt();
+      // An interrupt closes the file that the thread uses, and so waits for the call in progress.
+      if (isInterrupting.compareAndSet(false, true)) {
+        OWN_THREAD.execute(() -> {
+          thread.interrupt();
+          isInterrupting.set(false);
+        });
+      }
     }
 
     private void tick() {

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.shuffle;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import io.flotilla.mapreduce.sort.SegmentFile;
+import io.flotilla.os.CarrierLimit;
 import io.flotilla.tls.TlsFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -71,7 +72,7 @@ final class SegmentConnection implements AutoCloseable {
     SegmentFile.Segment segment = new SegmentFile.Segment(0, in.readLong(), in.readLong(), in.readInt());
     CRC32C crc = new CRC32C();
     byte[] buffer = new byte[(int) Math.min(STEP_BYTES, segment.lengthBytes())];
-    try (OutputStream target = Files.newOutputStream(file)) {
+    try (OutputStream target = CarrierLimit.call(() -> Files.newOutputStream(file))) {
       long left = segment.lengthBytes();
       while (left > 0) {
         int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
@@ -79,8 +80,10 @@ final class SegmentConnection implements AutoCloseable {
           throw new EOFException("the connection ended within a segment");
         }
         crc.update(buffer, 0, count);
-        target.write(buffer, 0, count);
-        left -= count;
+        left -= CarrierLimit.call(() -> {
+          target.write(buffer, 0, count);
+          return count;
+        });
       }
     }
     if ((int) crc.getValue() != segment.crc()) {

@@ -24,6 +24,7 @@ import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.job.TestSettings;
 import java.io.IOException;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -178,6 +179,39 @@ class LocalTaskRunnerTest {
     assertThat(outcome).isNotDone();
     written.complete(null);
     assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
+  }
+
+  @Test
+  void aCancellationDoesNotWaitForAHungDisk() throws Exception {
+    HungFile file = new HungFile();
+    start(mapping((_, _, _) -> file.write()));
+    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
+    file.begun.join();
+    AttemptId id = mapWork(1, List.of()).id();
+    try {
+      CompletableFuture.runAsync(() -> runner.orElseThrow().cancel(id)).get(60, TimeUnit.SECONDS);
+    } finally {
+      file.written.complete(null);
+    }
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
+  }
+
+  /** Like a real file, it closes only after the call in progress. */
+  private static final class HungFile extends AbstractInterruptibleChannel {
+    final CompletableFuture<Void> begun = new CompletableFuture<>();
+    final CompletableFuture<Void> written = new CompletableFuture<>();
+
+    void write() throws IOException {
+      begin();
+      begun.complete(null);
+      written.join();
+      end(true);
+    }
+
+    @Override
+    protected void implCloseChannel() {
+      written.join();
+    }
   }
 
   @Test
