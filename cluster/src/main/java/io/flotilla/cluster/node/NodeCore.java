@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.PlacementAdmin;
@@ -206,8 +207,8 @@ public final class NodeCore {
   }
 
   private ActorRef<GroupManager.Command> startManager(GroupManager.Settings own) {
-    return node.spawnBlocking(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
-        gate, new Replicas(), platform.host()), GroupManager.NAME);
+    return platform.spawn(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
+        gate, new Replicas(), platform.host()), GroupManager.NAME, SlowDispatcher.SELECTOR);
   }
 
   private final class Replicas implements ReplicaFactory {
@@ -229,8 +230,8 @@ public final class NodeCore {
     Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
         this::freeBytes, node.health()::sinceStall, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
-    node.spawnBlocking(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
-        node.groups(), node.clock(), onPlan)), Planner.NAME);
+    platform.spawn(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
+        node.groups(), node.clock(), onPlan)), Planner.NAME, SlowDispatcher.SELECTOR);
   }
 
   /** The room on the disk if replicas can spill, and otherwise that in memory. */

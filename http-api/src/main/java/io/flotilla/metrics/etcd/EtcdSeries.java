@@ -3,6 +3,7 @@ package io.flotilla.metrics.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.gateway.GatewayEvents;
 import io.flotilla.etcd.socket.PortMetrics;
@@ -21,7 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** Collects all series of one port. Thread-safe. */
 public final class EtcdSeries implements GatewayEvents, PortMetrics {
@@ -30,7 +30,7 @@ public final class EtcdSeries implements GatewayEvents, PortMetrics {
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final GatewayEvents own;
-  private final Executor blocking;
+  private final Executor slowWork;
   private final CallSeries calls = new CallSeries(registry);
   private final GroupSeries group;
   private final LongAdder pending = new LongAdder();
@@ -44,7 +44,7 @@ public final class EtcdSeries implements GatewayEvents, PortMetrics {
   /** {@code own} has the metrics under Flotilla's names, and gets the ended calls too. */
   public EtcdSeries(NodeContext node, GatewayEvents own) {
     this.own = own;
-    blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    slowWork = SlowDispatcher.of(node.system());
     group = new GroupSeries(registry, node);
     ProcessSeries.bindTo(registry);
     Gauge.builder("etcd.server.proposals.pending", pending::sum).description("writes of this node's clients in progress").register(registry);
@@ -106,7 +106,7 @@ public final class EtcdSeries implements GatewayEvents, PortMetrics {
   @Override
   public synchronized CompletionStage<byte[]> scrape() {
     if (latestScrape.isDone()) {
-      latestScrape = group.refresh().thenApplyAsync(_ -> registry.scrape().getBytes(UTF_8), blocking).toCompletableFuture();
+      latestScrape = group.refresh().thenApplyAsync(_ -> registry.scrape().getBytes(UTF_8), slowWork).toCompletableFuture();
     }
     return latestScrape;
   }

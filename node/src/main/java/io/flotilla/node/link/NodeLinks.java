@@ -1,5 +1,6 @@
 package io.flotilla.node.link;
 
+import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.links.LinkProtocol;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.persistence.kryo.KryoSerializer;
@@ -27,7 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,7 +127,7 @@ public final class NodeLinks {
   /** Connects on a thread that may wait for DNS. */
   private void maybeConnect(String address, Destination destination) {
     if (serializer.stamp().isPresent() && destination.maybeBeginAttempt(System.nanoTime())) {
-      Executor mayBlock = system.dispatchers().lookup(DispatcherSelector.blocking());
+      Executor mayBlock = SlowDispatcher.of(system);
       var _ = LinkProtocol.ask(system, address, ATTEMPT_LIMIT)
           .thenComposeAsync(answer -> answer.map(links -> connect(address, links.port()))
               .orElseGet(() -> CompletableFuture.completedFuture(null)), mayBlock)

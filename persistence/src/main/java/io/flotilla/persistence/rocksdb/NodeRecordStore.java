@@ -7,6 +7,8 @@ import java.util.Optional;
 final class NodeRecordStore implements DurableRecord {
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
+  /** Event loops read the record, and must not wait for the disk. A node writes it at each start. */
+  private volatile Optional<byte[]> written = Optional.empty();
 
   NodeRecordStore(RocksDatabase database, GroupSyncWriter writer) {
     this.database = database;
@@ -15,7 +17,7 @@ final class NodeRecordStore implements DurableRecord {
 
   @Override
   public Optional<byte[]> read() {
-    return read(database);
+    return written.map(byte[]::clone).or(() -> read(database));
   }
 
   static Optional<byte[]> read(RocksDatabase database) {
@@ -25,9 +27,10 @@ final class NodeRecordStore implements DurableRecord {
   }
 
   @Override
-  public void write(byte[] content) {
+  public synchronized void write(byte[] content) {
     byte[] key = KeyLayout.nodeRecord();
     byte[] record = Checksum.add(key, content);
     writer.submit(batch -> batch.put(key, record)).join();
+    written = Optional.of(content.clone());
   }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A node's gateway to the group of etcd's keys. A port opens an {@link Exchange} for each call. Thread-safe. */
@@ -94,7 +94,7 @@ public final class Gateway {
 
   /** For work of the port that would hold its thread. */
   public Executor slowWork() {
-    return system.dispatchers().lookup(DispatcherSelector.blocking());
+    return SlowDispatcher.of(system);
   }
 
   /** Each connection needs one, for the answers that its client has not taken yet. */
