@@ -11,6 +11,7 @@ import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,11 +22,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The services of one node, in the order of their start. Thread-safe. */
 final class ServiceList {
   private static final ShardMeter NO_SHARDS = (_, _) -> CompletableFuture.completedFuture(List.of());
+  /** Ends before the phase of the node's stop does, which has 5 s. */
+  private static final Duration STOP_TURN = Duration.ofSeconds(4);
 
   private final List<Service> services = new CopyOnWriteArrayList<>();
 
@@ -115,13 +119,23 @@ final class ServiceList {
     return services.stream().flatMap(service -> service.lastFailureOf(groupId).stream()).findFirst();
   }
 
-  /** Stops one service after the other, the latest first. A failure is logged, and does not keep the others running. */
+  /**
+   * Stops one service after the other, the latest first. One that fails or hangs does not keep the others running.
+   * Otherwise their ports would stay open, because a process cannot end while one of its threads waits for the disk.
+   */
   CompletionStage<?> stop() {
-    CompletionStage<?> stopped = CompletableFuture.completedFuture(null);
+    return stop(STOP_TURN);
+  }
+
+  CompletionStage<?> stop(Duration longestTurn) {
+    CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
+    CompletableFuture<?> stopped = turn;
     for (Service service : services.reversed()) {
-      CompletionStage<?> next = stopped.thenCompose(_ -> service.stop());
+      CompletableFuture<?> next = turn.thenCompose(_ -> service.stop());
       Background.watch("The stop of " + service.getClass().getSimpleName(), next);
-      stopped = next.handle((_, _) -> null);
+      CompletableFuture<?> ended = next.handle((_, _) -> null);
+      stopped = CompletableFuture.allOf(stopped, ended);
+      turn = turn.thenCompose(_ -> ended.copy().completeOnTimeout(null, longestTurn.toMillis(), TimeUnit.MILLISECONDS));
     }
     return stopped;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.cluster.registry.RegistryStateMachine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +47,30 @@ class ServiceListTest {
     services.add(service("a", "a_1", CompletableFuture.completedFuture(null)));
     services.add(service("b", "b_1", second));
 
-    CompletableFuture<?> all = services.stop().toCompletableFuture();
+    CompletableFuture<?> all = services.stop(Duration.ofDays(1)).toCompletableFuture();
     assertThat(stopped).containsExactly("b");
     second.completeExceptionally(new IllegalStateException("planned by the test"));
 
     assertThat(stopped).containsExactly("b", "a");
     assertThat(all).isCompleted();
+  }
+
+  @Test
+  void aServiceThatHangsDoesNotKeepTheOthersRunning() {
+    CompletableFuture<?> asked = new CompletableFuture<>();
+    services.add(new Service() {
+      @Override
+      public CompletionStage<?> stop() {
+        asked.complete(null);
+        return asked;
+      }
+    });
+    services.add(service("b", "b_1", new CompletableFuture<>()));
+
+    CompletableFuture<?> all = services.stop(Duration.ofMillis(1)).toCompletableFuture();
+
+    assertThat(asked).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(all).isNotDone();
   }
 
   @ParameterizedTest
