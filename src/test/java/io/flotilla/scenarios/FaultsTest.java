@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills or pauses some of three nodes, or makes their disks fail, while clients send requests. The nodes take no snapshots here, so a restarted
- * node must catch up from the log.
+ * node must catch up from the log. One node has three event loops, as on a machine with six cores.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -38,6 +38,8 @@ class FaultsTest {
   @BeforeAll
   void start(@TempDir Path folder) {
     cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.raft.snapshot-after-entries=0");
+    cluster.kill("n1");
+    cluster.restartWith("n1", "flotilla.loops.count=3");
   }
 
   @AfterAll

@@ -232,6 +232,15 @@ public final class LocalCluster implements AutoCloseable {
     restart(List.of(id));
   }
 
+  /** Restarts a dead node with one more setting, which also applies after later restarts. */
+  public void restartWith(String id, String setting) {
+    Node dead = nodes.get(id);
+    List<String> command = new ArrayList<>(dead.command());
+    command.add("-D" + setting);
+    nodes.put(id, new Node(dead.process(), dead.url(), command));
+    restart(id);
+  }
+
   /** Waits until these nodes know the leaders of all their groups. */
   public void awaitReady(Collection<String> ids) {
     for (String id : ids) {
