@@ -57,7 +57,8 @@ class SoakTest {
     assertThat(soak.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
     skipIfRefused();
     assertThat(soak.exitValue()).as(Files.readString(output)).isZero();
-    assertThat(report.resolve("report.html")).content().contains("soak has passed", "power cut of all hosts", "<svg");
+    assertThat(report.resolve("report.html")).content().contains("soak has passed", "power cut of all hosts", "frozen disk of",
+        "blocked log of", "<svg");
     assertThat(work).isEmptyDirectory();
   }
 
@@ -73,10 +74,12 @@ class SoakTest {
     Await.until("a node is ready", () -> Files.readString(log).contains("is ready"));
     List<ProcessHandle> processes = soak.descendants().toList();
     assertThat(loopDevices()).hasSize(loopsBefore.size() + 4);
+    freezeDiskOfFirstHost(processes);
 
     soak.destroy();
 
-    assertThat(soak.waitFor()).isEqualTo(130);
+    assertThat(soak.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)).isTrue();
+    assertThat(soak.exitValue()).isEqualTo(130);
     assertThat(processes).hasSizeGreaterThan(4).noneMatch(process -> process.info().command().isPresent());
     assertThat(loopDevices()).isEqualTo(loopsBefore);
     assertThat(work).isEmptyDirectory();
@@ -98,6 +101,15 @@ class SoakTest {
     assertThat(result.err()).contains(REFUSAL, "the program unshare (Debian's package util-linux)", "the program openssl");
     assertThat(work).isEmptyDirectory();
     assertThat(report).doesNotExist();
+  }
+
+  /** Does what the fault does. The first round would come only minutes later. */
+  private static void freezeDiskOfFirstHost(List<ProcessHandle> processes) throws IOException, InterruptedException {
+    ProcessHandle harness = processes.stream()
+        .filter(process -> process.info().commandLine().orElse("").matches("\\S*/java .*soak\\.Main .*")).findFirst().orElseThrow();
+    Cli.Result result = Cli.run(new ProcessBuilder("nsenter", "--mount", "--target", Long.toString(harness.pid()), "sh", "-c",
+        "cd /tmp/work/n1 && mountpoint disk && touch frozen && PATH=$PATH:/usr/sbin:/sbin fsfreeze --freeze disk"));
+    assertThat(result.status()).as(result.err()).isZero();
   }
 
   private void start(String... arguments) throws IOException {

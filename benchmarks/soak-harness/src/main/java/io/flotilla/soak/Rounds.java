@@ -35,6 +35,7 @@ final class Rounds {
   private final Cluster cluster;
   private final Operator operator;
   private final Load load;
+  private final StallChecks stalls;
   private final List<Episode> episodes = new ArrayList<>();
   private final Rule recovery = new Rule("Each node is ready and answers each client within %d s after a fault, or %d s after a restart"
       .formatted(RECOVERY_LIMIT.toSeconds(), RESTART_LIMIT.toSeconds()), "recoveries");
@@ -45,6 +46,7 @@ final class Rounds {
     this.cluster = cluster;
     this.operator = operator;
     this.load = load;
+    stalls = new StallChecks(cluster, load);
   }
 
   List<Episode> episodes() {
@@ -52,7 +54,7 @@ final class Rounds {
   }
 
   List<Rule> rules() {
-    return List.of(recovery, nodes, chores);
+    return Stream.concat(Stream.of(recovery, nodes, chores), stalls.rules().stream()).toList();
   }
 
   void upgrade() throws IOException, InterruptedException, TimeoutException {
@@ -81,6 +83,7 @@ final class Rounds {
       fault.begin(cluster);
     }
     Thread.sleep(round.hold().minus(round.gap()));
+    stalls.check(round);
     for (Fault fault : round.faults()) {
       Thread.sleep(round.gap());
       fault.end(cluster);
@@ -144,9 +147,7 @@ final class Rounds {
   }
 
   private List<String> lateClients(long sinceNanos) {
-    Stream<String> withoutWrite = load.histories().entrySet().stream().filter(history -> !history.getValue().hasWriteAfter(sinceNanos))
-        .map(history -> history.getKey().title() + ": no write has succeeded");
-    return Stream.concat(waiting(sinceNanos).stream().map(Worker::toString), withoutWrite).toList();
+    return load.lateClients(sinceNanos, List.of());
   }
 
   private List<Worker> waiting(long sinceNanos) {

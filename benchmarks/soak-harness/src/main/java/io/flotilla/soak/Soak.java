@@ -83,6 +83,11 @@ final class Soak {
     } catch (IOException | TimeoutException | RuntimeException failure) {
       lateFindings.add(Finding.failed(COMPLETION, Time.text(Time.nowNanos()) + ": " + failure));
       load.stop();
+    } finally {
+      // This program's exit waits for the nodes, and a node cannot end while its disk is frozen.
+      for (Host host : cluster.hosts()) {
+        host.disk().thaw();
+      }
     }
     announce("checking the histories");
     List<Finding> findings = new ArrayList<>(load.histories().values().stream().map(History::finding).toList());
@@ -101,6 +106,9 @@ final class Soak {
 
   private void playSchedule(Duration length) throws IOException, InterruptedException, TimeoutException {
     long beganNanos = Time.nowNanos();
+    if (!isAnyRuleBroken()) {
+      play(schedule.beginFirstPhase(), "first-half");
+    }
     while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos() / 3) {
       play(schedule.next(), "first-half");
     }

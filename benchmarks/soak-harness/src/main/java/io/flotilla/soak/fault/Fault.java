@@ -21,6 +21,17 @@ public sealed interface Fault {
   /** Removes the cause. The nodes that have died are started when all faults of the round have ended. */
   void end(Cluster cluster) throws IOException, InterruptedException;
 
+  /** Whether this fault would hang if the disk of that host were frozen. */
+  default boolean needsDiskOf(String frozen) {
+    return switch (this) {
+      case Crash crash -> crash.host().equals(frozen);
+      case Pause pause -> pause.host().equals(frozen);
+      case FullDisk full -> full.host().equals(frozen);
+      case PowerCut cut -> cut.hosts().contains(frozen);
+      case Partition _, FrozenDisk _, BlockedLog _, ClockJump _ -> false;
+    };
+  }
+
   record Crash(String host) implements Fault {
     @Override
     public Family family() {
@@ -191,6 +202,50 @@ public sealed interface Fault {
     @Override
     public void end(Cluster cluster) throws IOException {
       cluster.host(host).disk().makeRoom();
+    }
+  }
+
+  record FrozenDisk(String host) implements Fault {
+    @Override
+    public Family family() {
+      return Family.DISK_OR_CLOCK;
+    }
+
+    @Override
+    public String description() {
+      return "frozen disk of " + host;
+    }
+
+    @Override
+    public void begin(Cluster cluster) throws IOException, InterruptedException {
+      cluster.host(host).disk().freeze();
+    }
+
+    @Override
+    public void end(Cluster cluster) throws IOException, InterruptedException {
+      cluster.host(host).disk().thaw();
+    }
+  }
+
+  record BlockedLog(String host) implements Fault {
+    @Override
+    public Family family() {
+      return Family.DISK_OR_CLOCK;
+    }
+
+    @Override
+    public String description() {
+      return "blocked log of " + host;
+    }
+
+    @Override
+    public void begin(Cluster cluster) throws IOException, InterruptedException {
+      cluster.host(host).node().log().block();
+    }
+
+    @Override
+    public void end(Cluster cluster) {
+      cluster.host(host).node().log().unblock();
     }
   }
 

@@ -22,6 +22,15 @@ public record Round(List<Fault> faults, Chore chore, Duration gap, Duration hold
         || faults.stream().anyMatch(fault -> fault instanceof Fault.Crash || fault instanceof Fault.PowerCut || fault instanceof Fault.FullDisk);
   }
 
+  public List<String> frozenHosts() {
+    return faults.stream().flatMap(fault -> fault instanceof Fault.FrozenDisk(String host) ? Stream.of(host) : Stream.empty()).toList();
+  }
+
+  /** Such a round leaves a healthy majority, because it freezes at most one disk. */
+  public boolean hasOnlyStalls() {
+    return faults.stream().allMatch(fault -> fault instanceof Fault.FrozenDisk || fault instanceof Fault.BlockedLog);
+  }
+
   public String description() {
     return Stream.concat(faults.stream().map(Fault::description), Stream.of(chore.description()))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));

@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 public final class Schedule {
   private static final List<Duration> JUMPS = List.of(Duration.ofSeconds(30), Duration.ofHours(2), Duration.ofDays(3));
 
-  private enum Kind { CRASH, PAUSE, POWER_OF_ONE, POWER_OF_MANY, ALONE, ONE_WAY, ONE_LINK, LOSSY, LINK_PORT, FULL_DISK, CLOCK }
+  private enum Kind {
+    CRASH, PAUSE, POWER_OF_ONE, POWER_OF_MANY, ALONE, ONE_WAY, ONE_LINK, LOSSY, LINK_PORT, FULL_DISK, FROZEN_DISK, BLOCKED_LOG, CLOCK
+  }
 
   private enum Task { NOTHING, FOURTH, MOVE, BACKUP }
 
@@ -73,6 +75,12 @@ public final class Schedule {
     return survivor;
   }
 
+  /** Returns the first round of each run. It has both stalls on one host, so the node certainly logs while its log is blocked. */
+  public Round beginFirstPhase() {
+    String host = any(Cluster.PERMANENT);
+    return timed(List.of(new Fault.BlockedLog(host), new Fault.FrozenDisk(host)), new Chore.Nothing());
+  }
+
   public Round next() {
     return round(kinds.draw(), tasks::draw);
   }
@@ -99,7 +107,18 @@ public final class Schedule {
       faults.add(fault(second));
     }
     faults.add(fault(main));
-    return new Round(faults, chore(task.get()), Duration.ofMillis(random.nextLong(500, 2500)), Duration.ofMillis(random.nextLong(4000, 9000)));
+    if (blocks(faults.getFirst(), faults.getLast()) || blocks(faults.getLast(), faults.getFirst())) {
+      faults.removeFirst();
+    }
+    return timed(faults, chore(task.get()));
+  }
+
+  private static boolean blocks(Fault one, Fault other) {
+    return one instanceof Fault.FrozenDisk(String host) && other.needsDiskOf(host);
+  }
+
+  private Round timed(List<Fault> faults, Chore chore) {
+    return new Round(faults, chore, Duration.ofMillis(random.nextLong(500, 2500)), Duration.ofMillis(random.nextLong(4000, 9000)));
   }
 
   /** Power cuts come only from the deck, because the restarts after them take most of a run's time. */
@@ -121,6 +140,8 @@ public final class Schedule {
       case LOSSY -> new Fault.Partition(Shape.LOSSY, host, others);
       case LINK_PORT -> new Fault.Partition(Shape.LINK_PORT, host, others);
       case FULL_DISK -> new Fault.FullDisk(any(mortal));
+      case FROZEN_DISK -> new Fault.FrozenDisk(host);
+      case BLOCKED_LOG -> new Fault.BlockedLog(host);
       case CLOCK -> new Fault.ClockJump(host, any(JUMPS).multipliedBy(random.nextBoolean() ? 1 : -1));
     };
   }

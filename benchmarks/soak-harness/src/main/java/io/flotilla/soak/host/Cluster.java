@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -134,6 +135,11 @@ public final class Cluster {
     return failing("/readyz");
   }
 
+  /** Whether {@code /readyz} refuses, and names a stall as a reason. */
+  public boolean reportsStall(Host host) throws InterruptedException {
+    return ask(host, "/readyz").filter(answer -> answer.statusCode() == 503 && answer.body().contains("stalled")).isPresent();
+  }
+
   private boolean allPass(String probe) throws IOException, InterruptedException {
     for (Host host : members()) {
       if (host.node().unexpectedExit().isPresent()) {
@@ -154,11 +160,15 @@ public final class Cluster {
   }
 
   private boolean passes(Host host, String probe) throws InterruptedException {
+    return ask(host, probe).filter(answer -> answer.statusCode() == 200).isPresent();
+  }
+
+  private Optional<HttpResponse<String>> ask(Host host, String probe) throws InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(URI.create(host.url() + probe)).timeout(Duration.ofSeconds(3)).build();
     try {
-      return probes.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+      return Optional.of(probes.send(request, HttpResponse.BodyHandlers.ofString()));
     } catch (IOException _) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -52,6 +52,22 @@ public final class Disk {
     mount();
   }
 
+  /** Each write waits until {@link #thaw}. So does a signal to a process that writes, even SIGKILL. */
+  public void freeze() throws IOException, InterruptedException {
+    // For any other folder, fsfreeze would act on the machine's own file system.
+    Shell.run("mountpoint", root);
+    Files.createFile(frozenMark());
+    Shell.run("fsfreeze", "--freeze", root);
+  }
+
+  /** Does nothing unless the disk is frozen. */
+  public void thaw() throws IOException, InterruptedException {
+    if (Files.exists(frozenMark())) {
+      Shell.run("fsfreeze", "--unfreeze", root);
+      Files.delete(frozenMark());
+    }
+  }
+
   /** Takes all free space. A later call also takes the space that the node has freed meanwhile. */
   public void fill() throws IOException, InterruptedException {
     long bytes = freeBytes();
@@ -80,6 +96,11 @@ public final class Disk {
 
   private long freeBytes() throws IOException {
     return Files.getFileStore(root).getUsableSpace();
+  }
+
+  /** If this program is killed, {@code benchmarks/soak} thaws the disks that have this file. */
+  private Path frozenMark() {
+    return image.resolveSibling("frozen");
   }
 
   private Path filler() {

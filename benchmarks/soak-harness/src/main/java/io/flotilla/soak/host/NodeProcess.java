@@ -3,7 +3,6 @@ package io.flotilla.soak.host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,8 @@ import java.util.stream.Stream;
 /** The process of {@code flotilla node} on one host. Only the thread that plays the faults uses it. */
 public final class NodeProcess {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+  /** By default, each node on a small machine would have only one event loop. */
+  private static final Map<String, String> EVENT_LOOPS = Map.of("n3", "3");
 
   private final String name;
   private final Setup setup;
@@ -22,17 +23,20 @@ public final class NodeProcess {
   private final Network network;
   private final Path data;
   private final WallClock clock;
+  private final LogPipe log;
   private Path archive;
   /** Null while the node is meant to be down. */
   private Process process;
 
-  NodeProcess(String name, Setup setup, Certificates certificates, Network network, Path data, WallClock clock) {
+  NodeProcess(String name, Setup setup, Certificates certificates, Network network, Path data, WallClock clock)
+      throws IOException, InterruptedException {
     this.name = name;
     this.setup = setup;
     this.certificates = certificates;
     this.network = network;
     this.data = data;
     this.clock = clock;
+    log = new LogPipe(setup.work().resolve(name).resolve("output"), setup.logs().resolve(name + ".log"));
     archive = setup.current();
   }
 
@@ -45,6 +49,10 @@ public final class NodeProcess {
     return data;
   }
 
+  public LogPipe log() {
+    return log;
+  }
+
   /** Does nothing if the node runs. */
   void start(Map<String, String> settings) throws IOException {
     if (process != null) {
@@ -55,13 +63,14 @@ public final class NodeProcess {
     command.addAll(List.of(Setup.launcherOf(archive).toString(), "node", "--id", name, "--data", data.toString(),
         "--config", setup.nodeConfiguration().toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.entrance()));
     builder.environment().putAll(clock.environment());
     builder.environment().putAll(settings);
     builder.environment().putAll(Map.of(
         "SOAK_ADDRESS", network.address(),
         "SOAK_CERTIFICATES", certificates.folder().toString(),
         "FLOTILLA_LINKS_PORT", Integer.toString(Host.LINK_PORT),
+        "FLOTILLA_LOOPS_COUNT", EVENT_LOOPS.getOrDefault(name, "1"),
         "FLOTILLA_NODE_OPTIONS", String.join(" ", jvmOptions()),
         "ROCKSDB_SHAREDLIB_DIR", Files.createDirectories(setup.work().resolve(name).resolve("native")).toString()));
     process = builder.start();
@@ -141,12 +150,7 @@ public final class NodeProcess {
         "-XX:ErrorFile=" + setup.logs().resolve(name + "-crash-%p.log"));
   }
 
-  private Path log() {
-    return setup.logs().resolve(name + ".log");
-  }
-
   private void note(String event) throws IOException {
-    String line = "---- %s: %s %s%n".formatted(Time.text(Time.nowNanos()), name, event);
-    Files.writeString(log(), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    log.append("---- %s: %s %s%n".formatted(Time.text(Time.nowNanos()), name, event));
   }
 }

@@ -17,9 +17,11 @@ final class Ballast implements AutoCloseable {
   private static final int VALUE_BYTES = 4096;
   private static final int KEYS_IN_BATCH = 100;
 
+  private final Route route;
   private final Flotilla client;
 
   Ballast(Route route) {
+    this.route = route;
     client = route.thinClient();
   }
 
@@ -36,7 +38,8 @@ final class Ballast implements AutoCloseable {
 
   Worker worker() {
     // The step is a prime, so consecutive writes go to different shards, and all keys have their turn.
-    return new Worker(Service.KEYS, "writer of ballast", 4, Duration.ofMillis(100), number -> client.execute(put((int) (number * 617 % KEYS))));
+    return new Worker(Service.KEYS, "writer of ballast", route, 4, Duration.ofMillis(100),
+        number -> client.execute(put((int) (number * 617 % KEYS))));
   }
 
   /** Empty if all keys have their values. */

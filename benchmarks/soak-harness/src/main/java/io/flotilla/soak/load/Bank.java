@@ -42,7 +42,7 @@ final class Bank implements AutoCloseable {
   }
 
   List<Worker> workers() {
-    return IntStream.range(0, routes.size()).mapToObj(index -> new Worker(Service.TRANSFERS, "teller at " + routes.get(index).name(),
+    return IntStream.range(0, routes.size()).mapToObj(index -> new Worker(Service.TRANSFERS, "teller", routes.get(index),
         CALLS_FOR_EACH_AUDIT, Duration.ofMillis(500), number -> work(clients.get(index), number))).toList();
   }
 

@@ -31,7 +31,7 @@ final class Contenders implements AutoCloseable {
   }
 
   List<Worker> workers() {
-    return IntStream.range(0, routes.size()).mapToObj(index -> new Worker(Service.LOCKS, "contender at " + routes.get(index).name(), 1,
+    return IntStream.range(0, routes.size()).mapToObj(index -> new Worker(Service.LOCKS, "contender", routes.get(index), 1,
         Duration.ofMillis(400), _ -> holdLock(clients.get(index)))).toList();
   }
 

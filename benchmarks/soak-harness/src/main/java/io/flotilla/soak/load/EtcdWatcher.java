@@ -20,6 +20,7 @@ import javax.net.ssl.SSLException;
 final class EtcdWatcher implements AutoCloseable {
   private static final long REVISIONS_BETWEEN_COMPACTIONS = 500;
 
+  private final Route route;
   private final WatchedVersions versions;
   private final Client client;
   private Subscription current;
@@ -52,6 +53,7 @@ final class EtcdWatcher implements AutoCloseable {
   }
 
   EtcdWatcher(Route route, Rule rule) throws SSLException {
+    this.route = route;
     versions = new WatchedVersions("jetcd's watcher", rule);
     client = EtcdStore.connect(route);
     subscribe();
@@ -63,7 +65,7 @@ final class EtcdWatcher implements AutoCloseable {
 
   /** Restarts the watch after an error, and compacts. Without this worker, the watcher stops at its first error. */
   Worker worker() {
-    return new Worker(Service.ETCD, "watcher", 1, Duration.ofMillis(250), _ -> maintain());
+    return new Worker(Service.ETCD, "watcher", route, 1, Duration.ofMillis(250), _ -> maintain());
   }
 
   @Override

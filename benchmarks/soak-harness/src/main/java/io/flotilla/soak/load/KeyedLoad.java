@@ -35,8 +35,8 @@ final class KeyedLoad implements AutoCloseable {
       stores.add(store);
       int reader = workers.size();
       int writer = reader + 1;
-      workers.add(new Worker(service, "reader at " + route.name(), KEYS.size(), pause, number -> read(reader, store, keyOf(number))));
-      workers.add(new Worker(service, "writer at " + route.name(), KEYS.size(), pause.multipliedBy(2), number -> write(writer, store, number)));
+      workers.add(new Worker(service, "reader", route, KEYS.size(), pause, number -> read(reader, store, keyOf(number))));
+      workers.add(new Worker(service, "writer", route, KEYS.size(), pause.multipliedBy(2), number -> write(writer, store, number)));
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** The clients of all services for one cluster. */
 public final class Load implements AutoCloseable {
@@ -84,6 +85,15 @@ public final class Load implements AutoCloseable {
     Map<Service, History> histories = new EnumMap<>(Service.class);
     keyed.forEach((service, load) -> histories.put(service, load.history()));
     return histories;
+  }
+
+  /** Describes the clients and services without a success since this time. It leaves out the clients that may use an excused host. */
+  public List<String> lateClients(long sinceNanos, List<Host> excused) {
+    Stream<String> waiting = workers.stream().filter(worker -> excused.stream().noneMatch(worker::mayUse))
+        .filter(worker -> worker.recoveredAfter(sinceNanos).isEmpty()).map(Worker::toString);
+    Stream<String> withoutWrite = keyed.values().stream().filter(load -> !load.history().hasWriteAfter(sinceNanos))
+        .map(load -> load.service().title() + ": no write has succeeded");
+    return Stream.concat(waiting, withoutWrite).toList();
   }
 
   public void stop() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.flotilla.soak.load;
 
+import io.flotilla.soak.host.Host;
 import io.flotilla.soak.host.Time;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class Worker {
 
   private final Service service;
   private final String name;
+  private final Route route;
   private final int turn;
   private final Duration pause;
   private final Step step;
@@ -35,9 +37,10 @@ public final class Worker {
    * @param turn the number of consecutive calls in which the worker uses each of its keys
    * @param pause the mean time between two calls
    */
-  Worker(Service service, String name, int turn, Duration pause, Step step) {
+  Worker(Service service, String name, Route route, int turn, Duration pause, Step step) {
     this.service = service;
     this.name = name;
+    this.route = route;
     this.turn = turn;
     this.pause = pause;
     this.step = step;
@@ -69,7 +72,11 @@ public final class Worker {
 
   @Override
   public String toString() {
-    return "%s, %s (last failure: %s)".formatted(service.title(), name, lastFailure);
+    return "%s, %s at %s (last failure: %s)".formatted(service.title(), name, route.name(), lastFailure);
+  }
+
+  boolean mayUse(Host host) {
+    return route.hosts().contains(host);
   }
 
   void start() {

@@ -200,7 +200,7 @@ final class Picture {
       case PROCESS -> "kill or pause";
       case POWER -> "power cut";
       case NETWORK -> "partition";
-      case DISK_OR_CLOCK -> "full disk or clock";
+      case DISK_OR_CLOCK -> "disk, log or clock";
       case OPERATOR -> "upgrade";
     };
   }

@@ -26,9 +26,9 @@ class ScheduleTest {
   }
 
   @Test
-  void twelveRoundsHaveEachKindOfFaultAndChore() {
+  void fourteenRoundsHaveEachKindOfFaultAndChore() {
     for (long seed = 0; seed < 200; seed++) {
-      List<Round> rounds = next(new Schedule(seed, KEYS), 12);
+      List<Round> rounds = next(new Schedule(seed, KEYS), 14);
 
       assertThat(faultsOf(rounds).<Class<?>>map(Fault::getClass)).contains(Fault.class.getPermittedSubclasses());
       assertThat(rounds.stream().<Class<?>>map(round -> round.chore().getClass())).contains(Chore.class.getPermittedSubclasses());
@@ -44,6 +44,15 @@ class ScheduleTest {
       assertThat(schedule.beginSecondPhase().description()).contains("power cut of all hosts");
       assertThat(faultsOf(next(schedule, 100))).doesNotContain(new Fault.Crash(survivor), new Fault.FullDisk(survivor))
           .noneMatch(fault -> fault instanceof Fault.PowerCut(List<String> hosts) && hosts.contains(survivor));
+    }
+  }
+
+  @Test
+  void noFaultWaitsForAFrozenDisk() {
+    for (Round round : next(new Schedule(7, KEYS), 5000)) {
+      assertThat(round.frozenHosts()).hasSizeLessThan(2).allSatisfy(host -> assertThat(round.faults())
+          .doesNotContain(new Fault.Crash(host), new Fault.Pause(host), new Fault.FullDisk(host))
+          .noneMatch(fault -> fault instanceof Fault.PowerCut(List<String> hosts) && hosts.contains(host)));
     }
   }
 
