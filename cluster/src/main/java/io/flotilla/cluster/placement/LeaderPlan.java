@@ -2,6 +2,7 @@ package io.flotilla.cluster.placement;
 
 import io.flotilla.cluster.placement.PlanStep.Action;
 import io.flotilla.cluster.placement.PlanStep.Subject;
+import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.Shard;
@@ -35,7 +36,7 @@ final class LeaderPlan {
         .collect(Collectors.groupingBy(Shard::destination, Collectors.summingLong(survey::operationsPerSecond)));
     List<Balance.Item<String>> items = survey.groups().stream().filter(group -> !group.id().equals(Registry.META))
         .flatMap(group -> survey.leaderOf(group).stream().map(leader -> new Balance.Item<>(group.id(), leader, loads.getOrDefault(group.id(), 0L),
-            survey.isIn(leader, NodeState.DRAINING), to -> group.settled() && group.desired().voters().contains(to) && survey.hasCaughtUp(group, to))))
+            survey.isIn(leader, NodeState.DRAINING), to -> mayLead(survey, group, leader, to))))
         .toList();
     LeaderPlan plan = new LeaderPlan(survey);
     List<PlanStep> steps = new ArrayList<>();
@@ -46,6 +47,12 @@ final class LeaderPlan {
           survey.isBalancing() ? new Action.Queued("the replicas come first") : PlanStep.BALANCE_IS_OFF));
     }
     return steps;
+  }
+
+  /** Other transfers wait for the end of a probation, but a drain goes to another voter. */
+  private static boolean mayLead(Survey survey, GroupEntry group, String leader, String to) {
+    return group.settled() && group.desired().voters().contains(to) && survey.hasCaughtUp(group, to)
+        && !(survey.isIn(leader, NodeState.DRAINING) && Probation.appliesTo(survey.reports().get(to)));
   }
 
   private PlanStep stepOf(Balance.Move<String> move) {

@@ -108,6 +108,9 @@ final class ReplicaPlan {
     if (!survey.answers(node)) {
       return Optional.of(node + " is silent").filter(_ -> survey.silenceOf(node).compareTo(CANCEL_AFTER) >= 0);
     }
+    if (survey.isStalled(node)) {
+      return Optional.of(progressOf(node));
+    }
     return survey.hasFailed(group, node) ? Optional.of(node + " has lost its data")
         : Optional.of(node + " has no room").filter(_ -> survey.reports().get(node).freeBytes() == 0);
   }

@@ -120,9 +120,10 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
         .max(Comparator.comparingLong(node -> replica(group, node).orElseThrow().term()));
   }
 
-  /** Whether the node does not answer, or has lost its replica of the group. False for a node that answers and is not a member. */
+  /** Whether the node is silent or stalled, or has lost its replica of the group. False for a working node that is not a member. */
   boolean hasFailed(GroupEntry group, String node) {
-    return !answers(node) || (group.replicas().containsKey(node) && !group.replicas().get(node).folderId().equals(registry.nodes().get(node).folderId()));
+    return !answers(node) || isStalled(node)
+        || (group.replicas().containsKey(node) && !group.replicas().get(node).folderId().equals(registry.nodes().get(node).folderId()));
   }
 
   boolean hasMajority(GroupEntry group, Members members) {

@@ -31,6 +31,7 @@ final class ModelCluster {
   static final long MAX_SHARD_BYTES = 1_000_000;
 
   final SortedMap<String, Duration> silences = new TreeMap<>();
+  final Map<String, Duration> sinceStalls = new HashMap<>();
   final Map<String, Long> freeBytes = new HashMap<>();
   final Map<String, ShardLoad> loads = new HashMap<>();
   final SortedSet<String> calmShards = new TreeSet<>();
@@ -105,7 +106,8 @@ final class ModelCluster {
       SortedMap<String, NodeReport.Replica> replicas = new TreeMap<>();
       registry.groupsOn(node).forEach(id ->
           replicas.put(id, new NodeReport.Replica(node.equals(leader(id)), 1, true, 100, voters.get(id))));
-      reports.put(node, new NodeReport(freeBytes.getOrDefault(node, 1L << 40), Duration.ofHours(1), replicas));
+      Duration uptime = Probation.reportedUptime(Duration.ofHours(1), Optional.ofNullable(sinceStalls.get(node)));
+      reports.put(node, new NodeReport(freeBytes.getOrDefault(node, 1L << 40), uptime, replicas));
     });
     SortedMap<String, ShardLoad> all = new TreeMap<>(loads);
     registry.shards().shards().forEach(shard -> all.putIfAbsent(shard.id(), load(1, 10, 0)));
