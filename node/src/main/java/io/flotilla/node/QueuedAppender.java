@@ -84,6 +84,10 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     copy.setInstant(event.getInstant());
     copy.setThreadName(event.getThreadName());
     copy.setMDCPropertyMap(event.getMDCPropertyMap());
+    copy.setKeyValuePairs(event.getKeyValuePairs());
+    if (event.getMarkerList() != null) {
+      event.getMarkerList().forEach(copy::addMarker);
+    }
     if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
       copy.setThrowableProxy(thrown);
     }
