@@ -66,7 +66,9 @@ class ConsoleTest {
     browser.type(Keys.BACK_SPACE, Keys.ENTER);
     browser.awaitText("Log out alice");
     assertThat(browser.driver.getCurrentUrl() + browser.driver.getPageSource()).doesNotContain(adminToken);
-    assertThat(cluster.folder().resolve("logs/n1.log")).content().contains("POST /v1/session").doesNotContain(adminToken);
+    Path log = cluster.folder().resolve("logs/n1.log");
+    Await.until("the login is logged", () -> Files.readString(log).contains("POST /v1/session"));
+    assertThat(log).content().doesNotContain(adminToken);
   }
 
   @Test

@@ -57,7 +57,7 @@ class CoordinationRoutesTest {
     try (TestServer small = new TestServer("flotilla.http { max-connections = 1, max-watchers = 1 }");
         InputStream stream = URI.create("http://127.0.0.1:%d/v1/watch?key=a".formatted(small.port())).toURL().openStream()) {
       assertThat(stream.readNBytes(4)).asString(StandardCharsets.UTF_8).isEqualTo("id: ");
-      assertThat(small.get("/livez").statusCode()).isEqualTo(200);
+      assertThat(small.get("/v1/openapi.json").statusCode()).isEqualTo(200);
       HttpResponse<String> second = small.get("/v1/watch?key=a");
       assertThat(second.body()).contains("the limit of 1 watchers");
       assertThat(second.headers().firstValue("Retry-After")).isPresent();

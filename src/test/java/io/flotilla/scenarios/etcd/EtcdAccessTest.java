@@ -85,7 +85,9 @@ class EtcdAccessTest {
 
       assertThat(result.out().lines()).as(result.err())
           .containsExactly("401", "403", "permission denied", "Snapshot saved at a.db", "200", "401", "429", "200");
-      String log = Files.readString(cluster.nodes().folder().resolve("logs/n1.log")).replaceAll("\"token\":\"[^\"]*\",", "").replace('"', '\'');
+      Path file = cluster.nodes().folder().resolve("logs/n1.log");
+      Await.until("the last refusal is logged", () -> Files.readString(file).contains("\"status\":429"));
+      String log = Files.readString(file).replaceAll("\"token\":\"[^\"]*\",", "").replace('"', '\'');
       assertThat(log).doesNotContain(admin, writer).contains(
           "'address':'127.0.0.1','name':'root','request':'/etcdserverpb.Maintenance/Snapshot','status':200",
           "'name':'app','request':'/etcdserverpb.Maintenance/Snapshot','status':403",

@@ -93,7 +93,7 @@ class EtcdLimitsTest {
       /v3/kv/range          | {'key':'YQ==','sort_order':7}               | 400 | etcdserver: invalid sort option
       /v3/kv/range          | {'key':'YQ==','sort_order':'UP'}            | 400 | must be one of NONE, ASCEND, DESCEND
       /v3/kv/txn            | {'compare':[{'key':'YQ==','target':9}]}     | 400 | unknown result or target
-      /v3/maintenance/alarm | {'action':'ACTIVATE'}                       | 501 | no alarms
+      /v3/maintenance/alarm | {'action':'ACTIVATE'}                       | 501 | cannot raise an alarm
       /v3/cluster/member/add | {}                                         | 501 | use 'flotilla nodes'
       /v2/keys/a            | {}                                          | 404 | version 3
       """)
