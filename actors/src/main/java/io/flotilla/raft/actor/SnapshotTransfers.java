@@ -269,7 +269,7 @@ final class SnapshotTransfers {
   }
 
   private long write(InstallSnapshot chunk) {
-    try {
+    try (var _ = replica.watchdog().disk().begin()) {
       return spool.write(chunk.offset(), chunk.data());
     } catch (IOException full) {
       throw new UncheckedIOException(full);

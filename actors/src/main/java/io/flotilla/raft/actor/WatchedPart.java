@@ -123,7 +123,7 @@ public final class WatchedPart {
     if (isStalled) {
       stalledNanos = Optional.of(nowNanos);
     }
-    waitedNanos = oldestNanos;
+    waitedNanos = isStalled ? Math.max(waitedNanos, oldestNanos) : 0;
     Health unlessStalled = nowNanos < slowUntilNanos ? Health.SLOW : Health.PROMPT;
     health = isStalled ? Health.STALLED : unlessStalled;
   }
