@@ -43,6 +43,7 @@ import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import io.flotilla.raft.actor.Watchdog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -111,7 +112,8 @@ class KvClientTest {
       RaftGroupSettings settings = RaftGroupSettings.from(config);
       ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), settings,
           () -> new KvStateMachine("g1", 0), false, _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
-          new FileSnapshotSpool(folder.resolve("spool")), Optional.empty(), () -> true, new NodeBudget(settings), Optional.empty(), RaftClock.system(),
+          new FileSnapshotSpool(folder.resolve("spool")), Optional.empty(), () -> true, new NodeBudget(settings), Optional.empty(),
+          new Watchdog("n1", settings, RaftClock.system()), _ -> { }, RaftClock.system(),
           new SplittableRandom(1), KvClientTest::recordedStep);
       context.spawn(ReplicaSupervisor.create(replica, context.getSystem().ignoreRef()), RaftPaths.groupName("g1"));
       String address = Cluster.get(context.getSystem()).selfMember().address().hostPort().replaceFirst(".*@", "");

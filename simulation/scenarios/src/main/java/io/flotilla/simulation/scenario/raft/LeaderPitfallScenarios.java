@@ -428,6 +428,7 @@ public final class LeaderPitfallScenarios {
     PeerId leader = raft.findLeader();
     simulation.peers().forEach(peer -> writeAndRead(simulation, peer));
     simulation.advance(A_MOMENT);
+    expectNothingCounted(simulation);
     simulation.peers().stream().filter(peer -> !peer.equals(leader)).forEach(follower -> {
       simulation.world().network().cut(simulation.node(leader), simulation.node(follower));
       simulation.world().network().cut(simulation.node(follower), simulation.node(leader));
@@ -436,6 +437,10 @@ public final class LeaderPitfallScenarios {
     await(simulation, leader, "step down", role -> !(role instanceof Role.Leader));
     simulation.heal();
     simulation.runUntil(Simulation::converged, LIMIT);
+    expectNothingCounted(simulation);
+  }
+
+  private static void expectNothingCounted(Simulation simulation) {
     for (PeerId peer : simulation.peers()) {
       ReplicaStatus status = simulation.client().status(peer);
       require(status.inFlightBytes() == 0 && status.waitingReads() == 0, "Nothing stays counted", "%s counts %d bytes and %d reads", peer,
