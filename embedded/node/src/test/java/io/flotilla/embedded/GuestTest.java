@@ -12,6 +12,7 @@ import io.flotilla.node.ListeningPorts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -151,7 +152,7 @@ class GuestTest {
   @Tag("clients")
   void anInterruptedStartOfAClusterClientLeavesNothing() throws Exception {
     try (Socket deadContact = new Socket()) {
-      deadContact.bind(new InetSocketAddress("127.0.0.1", 0));
+      deadContact.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       List<String> contacts = List.of("127.0.0.1:" + deadContact.getLocalPort());
 
       interruptAt("flotilla-client-scheduler", () -> KvClients.connect(contacts, ConfigFactory.empty()));

@@ -58,7 +58,7 @@ class NodeLinksTest {
   void holdAPort() throws IOException {
     Socket holder = new Socket();
     open.add(holder);
-    holder.bind(new InetSocketAddress("127.0.0.1", 0));
+    holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     played = "127.0.0.1:" + holder.getLocalPort();
   }
 
