@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.gateway.Replicas;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.raft.RoleReason;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -86,6 +87,32 @@ class SickNodeTest {
       awaitText(n3, "/v1/cluster/history", "n1: the disk works again");
       n2.kill();
       n1.expect("PUT", "/v1/kv/thawed", "needs the disk of n1");
+    }
+  }
+
+  @Test
+  void noLeaderStepsAsideIfAllDisksAreEquallySlow() throws Exception {
+    try (FreezableDisk disk = FreezableDisk.mount(folder.resolve("disk"))) {
+      NodeProcess n1 = addNode();
+      addNode();
+      addNode();
+      for (int i = 0; i < nodes.size(); i++) {
+        nodes.get(i).startAfter(disk.enter(), "disk/n" + (i + 1), config());
+      }
+      nodes.forEach(NodeProcess::awaitReady);
+
+      for (int round = 0; round < 3; round++) {
+        disk.freeze();
+        assertThat(n1.send("PUT", "/v1/kv/slow", "waits").statusCode()).isGreaterThan(500);
+        nodes.forEach(node -> node.awaitRefusal(STALLED));
+        disk.thaw();
+        nodes.forEach(NodeProcess::awaitReady);
+      }
+
+      n1.expect("PUT", "/v1/kv/slow", "written");
+      for (NodeProcess node : nodes) {
+        assertThat(node.log()).contains("works again").doesNotContain(RoleReason.STALLED.clause());
+      }
     }
   }
 

@@ -23,15 +23,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application's code blocks on three nodes. Each node has one event loop, which must go on sending heartbeats. */
 @Tag("slow")
 @Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BlockingCodeTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
   /** Long, so that a busy machine causes no election. */
@@ -42,6 +46,7 @@ class BlockingCodeTest {
   private final List<FlotillaNode> nodes = new ArrayList<>();
   private final AtomicInteger sleepers = new AtomicInteger();
   private final CompletableFuture<Void> wakeUp = new CompletableFuture<>();
+  private final CompletableFuture<Void> wakeUpOnN1 = new CompletableFuture<>();
 
   @BeforeAll
   void start(@TempDir Path folder) {
@@ -53,7 +58,8 @@ class BlockingCodeTest {
           node.id = %s, cluster.initial-nodes = "%s", http { enabled = on, port = %d }, loops.count = 1
           raft { election-timeout-min = %d ms, election-timeout-max = %d ms }
           """.formatted(id, String.join(",", founders), Nodes.freePort(), ELECTION_TIMEOUT_MIN.toMillis(), ELECTION_TIMEOUT_MAX.toMillis()));
-      nodes.add(FlotillaNode.builder(config).machine("counter", Counter::new).machine("sleeper", Sleeper::new).start());
+      nodes.add(FlotillaNode.builder(config).machine("counter", Counter::new).machine("sleeper", () -> new Sleeper(wakeUp))
+          .machine("uneven", () -> new Sleeper(id.equals("n1") ? wakeUpOnN1 : CompletableFuture.completedFuture(null))).start());
     }
     nodes.forEach(node -> node.awaitReady(Nodes.LIMIT));
   }
@@ -61,13 +67,14 @@ class BlockingCodeTest {
   @AfterAll
   void stop() {
     wakeUp.complete(null);
+    wakeUpOnN1.complete(null);
     nodes.forEach(FlotillaNode::crash);
   }
 
   /** The planner would move leaders, which also begins a term. */
   private Map<String, Long> termsOnceSettled() throws Exception {
     Nodes.await(() -> Nodes.send(nodes.getFirst(), "PUT", "/v1/balance", "{\"enabled\":false}").statusCode(), 200);
-    Nodes.await(() -> terms().keySet().containsAll(List.of("meta", "counter_1", "sleeper_1")), true);
+    Nodes.await(() -> terms().keySet().containsAll(List.of("meta", "counter_1", "sleeper_1", "uneven_1")), true);
     return terms();
   }
 
@@ -140,6 +147,21 @@ class BlockingCodeTest {
     assertThatThrownBy(onLoop::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("transact blocks");
   }
 
+  /** It runs last, because it changes terms. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aLeaderWhoseMachineHangsStepsAsideAndReturns() throws Exception {
+    FlotillaNode n1 = nodes.getFirst();
+    assertThat(termsOnceSettled()).containsKey("uneven_1");
+    Nodes.await(() -> Nodes.send(n1, "POST", "/v1/groups/uneven_1/leader", "{\"node\":\"n1\"}").statusCode(), 200);
+
+    assertThat(n1.group("uneven").withTimeout(Nodes.LIMIT).propose(VALUE).join()).isEqualTo(VALUE);
+
+    Nodes.await(() -> Nodes.send(n1, "GET", "/readyz").body().contains("the state machine of uneven_1 is stalled"), true);
+    wakeUpOnN1.complete(null);
+    Nodes.await(() -> Nodes.send(n1, "GET", "/readyz").statusCode(), 200);
+  }
+
   /** If a reply arrives before its callback is added, the caller runs the callback. So this then sends another request. */
   private static void inCallback(CoordinationClient client, Runnable action) {
     Thread caller = Thread.currentThread();
@@ -158,10 +180,16 @@ class BlockingCodeTest {
 
   /** Sleeps in each command until the test wakes it. It has no state. */
   private final class Sleeper implements StateMachine {
+    private final CompletableFuture<Void> end;
+
+    Sleeper(CompletableFuture<Void> end) {
+      this.end = end;
+    }
+
     @Override
     public byte[] apply(long index, long timeMillis, byte[] command) {
       sleepers.incrementAndGet();
-      wakeUp.join();
+      end.join();
       return command;
     }
 
