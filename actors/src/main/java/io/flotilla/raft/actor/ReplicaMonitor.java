@@ -7,6 +7,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Resting;
+import io.flotilla.raft.Role;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +94,16 @@ final class ReplicaMonitor {
    */
   private Health healthOf(RaftState state) {
     budget.useUnwritten(state.commitIndex() > state.writes().durableIndex() ? writeQueue.waitingBytes() : 0);
-    return budget.hasTooMuchUnwritten() ? Health.STALLED : replica.watchdog().disk().health().orWorse(machine.health());
+    boolean leavesEarly = budget.hasTooMuchUnwritten() || mayHoldUpCommits(state);
+    return leavesEarly ? Health.STALLED : replica.watchdog().disk().health().orWorse(machine.health());
+  }
+
+  /**
+   * Commits need the leader's disk if a follower is far behind, or is a witness. The waiting requests would time out
+   * together with the stall timeout. After the handover, the replica stays aside until its write ends.
+   */
+  private boolean mayHoldUpCommits(RaftState state) {
+    return writeQueue.isHalfwayToStall() && (state.role() instanceof Role.Leader || state.isStalled());
   }
 
   void onStep(RaftState next, long nowNanos) {

@@ -32,6 +32,10 @@ public final class WatchedPart {
       sinceNanos = clock.getAsLong();
     }
 
+    boolean isHalfwayToStall() {
+      return clock.getAsLong() - sinceNanos > stallNanos / 2;
+    }
+
     /** The operation has ended, with or without success. */
     @Override
     public void close() {

@@ -58,6 +58,11 @@ final class WriteQueue {
     writing.ifPresent(WatchedPart.Operation::close);
   }
 
+  /** Whether the batch in progress has taken half of the stall timeout. */
+  boolean isHalfwayToStall() {
+    return writing.isPresent() && writing.get().isHalfwayToStall();
+  }
+
   /** The size of the entries behind the batch in progress. */
   long waitingBytes() {
     return waitingBytes;

@@ -66,7 +66,9 @@ public final class StallScenarios {
         of("ST14", "StateMachineHangs", StallScenarios::withRecordsOnDisk, StallScenarios::machineHangs),
         of("ST15", "StalledLeaderCannotLeave", group -> group.config(SMALL_HEAP), StallScenarios::cannotLeave),
         of("ST16", "WitnessWouldRefuse", group -> group.peers(2).witnesses(1), StallScenarios::witnessWouldRefuse),
-        of("ST17", "NeededFollowerReturns", StallScenarios::neededFollowerReturns));
+        of("ST17", "NeededFollowerReturns", StallScenarios::neededFollowerReturns),
+        of("ST18", "WriteNeedsTheHungDisk", group -> group.peers(2).witnesses(1), StallScenarios::writeNeedsTheDisk),
+        of("ST19", "WriteNeedsAFollowerThatIsBehind", group -> group.config(NO_CACHE), StallScenarios::writeNeedsTheJournal));
   }
 
   private static Scenario of(String id, String title, Consumer<StallScenarios> plot) {
@@ -252,6 +254,20 @@ public final class StallScenarios {
     group.advance(UNTIL_BACK.plusSeconds(group.world().random().nextInt(30)));
     group.node(followers.getFirst()).disk().thaw();
     write("after");
+  }
+
+  /** Nothing is committed before the handover, so that must come well before the client's timeout. */
+  private void writeNeedsTheDisk() {
+    freeze(leader);
+    KvStory.expect(new Outcome.Written(1), store.newClient(Duration.ofSeconds(4)).put("waiting", "v"));
+    require(isStalled(leader), LAW, "%s has stepped aside, but could campaign while its write hangs", leader);
+    expectHandover();
+  }
+
+  private void writeNeedsTheJournal() {
+    withholdEntries(followers.getFirst());
+    writeFor(Duration.ofSeconds(3));
+    writeNeedsTheDisk();
   }
 
   private void withholdEntries(PeerId follower) {
