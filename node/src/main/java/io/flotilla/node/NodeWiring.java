@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.check.CheckService;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.host.GroupManager;
@@ -92,6 +93,7 @@ final class NodeWiring {
     add(access.started());
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
     reportHealth(node);
+    core.add(new CheckService(node, settings.config(), BuildInfo.version()));
     Chronicler.start(core, BuildInfo.version());
     core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);

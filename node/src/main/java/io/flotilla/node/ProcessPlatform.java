@@ -156,8 +156,8 @@ final class ProcessPlatform implements Platform {
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(),
         machineMayBlock, networkOf(replica), persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), Optional.of(records.databases()),
-        persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), replica.watchdog(), replica.onRoleChange(),
-        time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+        persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), replica.watchdog(), replica.checks(),
+        replica.onRoleChange(), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 
   private Network networkOf(ReplicaParts replica) {

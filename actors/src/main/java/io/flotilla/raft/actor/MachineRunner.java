@@ -20,6 +20,7 @@ import io.flotilla.raft.actor.StateMachineActor.WaitEnded;
 import io.flotilla.raft.actor.StateMachineActor.WaitingProposal;
 import io.flotilla.raft.actor.StateMachineActor.WaitingQuery;
 import io.flotilla.raft.actor.StateMachineActor.Work;
+import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
@@ -33,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ final class MachineRunner {
   private final StateMachine machine;
   private final Optional<Spilling> spilling;
   private final ActorRef<? super Report> peer;
+  private final Executor hashing;
   private final Set<WaitingQuery> parked = new LinkedHashSet<>();
   /** The queries that were parked or have got their answer since the actor last set its timers. */
   private final List<WaitingQuery> parkedOrAnswered = new ArrayList<>();
@@ -59,11 +62,12 @@ final class MachineRunner {
   /** How much more the tree has grown since the last report than the commands were long. */
   private long unforeseenBytes;
 
-  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
+  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer, Executor hashing) {
     this.replica = replica;
     this.machine = replica.self().isWitness() ? new WitnessMachine() : replica.stateMachines().get();
     this.spilling = machine.spilling();
     this.peer = peer;
+    this.hashing = hashing;
   }
 
   /** Whether the state machine reads from the disk. Does not block. */
@@ -133,6 +137,7 @@ final class MachineRunner {
   }
 
   private void onRestore(Restore restore, WatchedPart.Operation operation) {
+    replica.checks().cancel(replica.groupId());
     restore.source().snapshot().ifPresent(this::restoreFrom);
     restore.source().replay(entry -> {
       if (entry instanceof LogEntry.Command command) {
@@ -161,6 +166,7 @@ final class MachineRunner {
       lastApplied = entry.index();
       if (entry instanceof LogEntry.Command command) {
         Optional<byte[]> result = applyWithinMemory(command);
+        maybeHash(command, result);
         if (!waiting.isEmpty() && waiting.getFirst().index() == lastApplied) {
           WaitingProposal proposal = waiting.removeFirst();
           replies.add(proposal.replyTo(), result.isPresent()
@@ -171,6 +177,12 @@ final class MachineRunner {
     check(waiting.isEmpty(), "each waiting proposal has a reply: %s", waiting);
     replies.send();
     answerParked(operation);
+  }
+
+  private void maybeHash(LogEntry.Command command, Optional<byte[]> result) {
+    if (CheckEntry.isCommand(command.payload()) && result.isPresent() && CheckEntry.indexIn(result.get()).isPresent()) {
+      replica.checks().begin(replica, command.index(), machine, hashing);
+    }
   }
 
   /**
@@ -204,6 +216,7 @@ final class MachineRunner {
       throw unknown;
     } catch (RuntimeException | AssertionError | StackOverflowError bug) { // Other errors, such as a failed read, are local.
       LOG.error("{} t{}: the command at index {} failed and has no effect", replica, command.term(), command.index(), bug);
+      replica.checks().suspect(replica.groupId());
       return Optional.empty();
     }
   }

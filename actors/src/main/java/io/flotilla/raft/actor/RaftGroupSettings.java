@@ -24,14 +24,19 @@ import java.util.OptionalLong;
  * @param restartBackoffMin pause before the first restart; doubles with each restart
  * @param restartBackoffMax longest pause. Once a replica has run ten times as long, its restarts are counted from 0 again
  * @param stallTimeout a disk or a state machine is stalled while one of its operations is older than this
+ * @param checkTimeShare the share of the time in which the thread of a consistency check works
  */
 public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, long snapshotAfterBytes, int catchUpMessageBytes, long retainLogBytes,
     long logCacheBytes, long maxInFlightBytes, long maxStateBytes, OptionalLong recordsInMemoryBytes, long maxCommandBytes,
-    int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax, Duration stallTimeout) {
+    int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax, Duration stallTimeout,
+    double checkTimeShare) {
   /** The dispatcher of the actors of all groups, and of the other actors on a request's path. */
   public static final String DISPATCHER = "flotilla.raft.dispatcher";
   /** The threads of state machines that may block: those with records on disk, and those of users. */
   static final String DISK_DISPATCHER = "flotilla.raft.disk-dispatcher";
+
+  /** The threads of consistency checks. They mostly pause, so they must not be those of other work. */
+  static final String CHECK_DISPATCHER = "flotilla.raft.check-dispatcher";
 
   /** The key-value store has the default of this key. Without the store, no state machine can spill. */
   private static final String RECORDS_IN_MEMORY = "flotilla.kv.records-in-memory";
@@ -66,7 +71,8 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
         reader.integer("max-restarts", 0, 1000),
         reader.duration("restart-backoff-min"),
         reader.duration("restart-backoff-max"),
-        stallTimeout(reader));
+        stallTimeout(reader),
+        reader.decimal("check-time-share", 0.01, 1));
   }
 
   private static Duration stallTimeout(SettingsReader reader) {
@@ -92,7 +98,7 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
   public RaftGroupSettings withRecordsInMemoryBytes(OptionalLong bytes) {
     return new RaftGroupSettings(raft, snapshotAfterEntries, snapshotAfterBytes, catchUpMessageBytes, retainLogBytes,
         logCacheBytes, maxInFlightBytes, maxStateBytes, bytes, maxCommandBytes, maxParkedQueries, maxRestarts,
-        restartBackoffMin, restartBackoffMax, stallTimeout);
+        restartBackoffMin, restartBackoffMax, stallTimeout, checkTimeShare);
   }
 
   /** How much the trees of replicas that spill may take together. As much again must fit while they are written. */

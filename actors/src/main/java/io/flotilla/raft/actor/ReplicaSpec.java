@@ -29,6 +29,7 @@ import java.util.random.RandomGenerator;
  * @param budget the memory limits that all replicas of this node share
  * @param pulses replace the heartbeats while the group is idle. Empty: the group never rests
  * @param watchdog that of the node. Without pulses, it notices nothing
+ * @param checks those of the node
  * @param onRoleChange called on the replica's thread, so it must not block
  * @param random draws election timeouts. Not shared with other replicas
  * @param algorithm {@link RaftAlgorithm#CORE}, or a simulation's replacement
@@ -36,15 +37,15 @@ import java.util.random.RandomGenerator;
 public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> stateMachines, boolean machineMayBlock, Network network, JournalArchive journalArchive,
     SnapshotArchive snapshotArchive, SnapshotSpool spool, Optional<RecordDatabases> databases, BooleanSupplier hasRoom,
-    NodeBudget budget, Optional<Pulses> pulses, Watchdog watchdog, Consumer<Effect.RoleChanged> onRoleChange, RaftClock clock,
-    RandomGenerator random, RaftAlgorithm algorithm) {
+    NodeBudget budget, Optional<Pulses> pulses, Watchdog watchdog, ReplicaChecks checks,
+    Consumer<Effect.RoleChanged> onRoleChange, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
 
   /** A replica that runs {@link RaftAlgorithm#CORE}, with a memory budget of its own and a disk that always has room. */
   public ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings, Supplier<StateMachine> stateMachines,
       Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool, RaftClock clock, RandomGenerator random) {
     this(groupId, self, bootstrap, settings, stateMachines, false, network, journalArchive, snapshotArchive, spool, Optional.empty(), () -> true,
-        new NodeBudget(settings), Optional.empty(), new Watchdog(self.node(), settings, clock), _ -> { }, clock, random,
-        RaftAlgorithm.CORE);
+        new NodeBudget(settings), Optional.empty(), new Watchdog(self.node(), settings, clock), new ReplicaChecks(), _ -> { },
+        clock, random, RaftAlgorithm.CORE);
   }
 
   /** The id of this replica in the journal and in the snapshot store. */

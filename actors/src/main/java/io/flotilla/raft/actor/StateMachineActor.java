@@ -101,7 +101,7 @@ final class StateMachineActor {
     this.context = context;
     this.timers = timers;
     this.replica = replica;
-    this.runner = new MachineRunner(replica, peer);
+    this.runner = new MachineRunner(replica, peer, executorOf(DispatcherSelector.fromConfig(RaftGroupSettings.CHECK_DISPATCHER)));
     this.watched = watched;
   }
 
@@ -196,6 +196,7 @@ final class StateMachineActor {
   private Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
       isStopped = true;
+      replica.checks().cancel(replica.groupId());
       if (task.isPresent() || runner.mayBlock()) {
         CompletableFuture<?> _ = task.orElseGet(() -> CompletableFuture.completedFuture(null))
             .whenCompleteAsync((_, _) -> runner.close(), executorOf(DispatcherSelector.blocking()));

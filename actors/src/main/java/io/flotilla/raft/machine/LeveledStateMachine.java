@@ -37,6 +37,9 @@ public final class LeveledStateMachine implements StateMachine, SlowWork {
     if (!LevelProtocol.isTagged(command)) {
       return machine.apply(index, timeMillis, command);
     }
+    if (CheckEntry.isAllowed(command, level)) {
+      return CheckEntry.reply(index);
+    }
     decode(command).ifPresentOrElse(this::maybeRaise,
         () -> UnknownEntryException.throwUnlessUnchecked(index, level, "it raises the group to a level that is unknown here"));
     return LevelProtocol.reply(level);
@@ -47,8 +50,12 @@ public final class LeveledStateMachine implements StateMachine, SlowWork {
   public CommandCheck commandCheck() {
     CommandCheck inner = machine.commandCheck();
     int unchanged = level;
-    return command -> LevelProtocol.isTagged(command)
-        ? Optional.of(LevelProtocol.reply(unchanged)).filter(_ -> decode(command).isEmpty()) : inner.refusalOf(command);
+    return command -> LevelProtocol.isTagged(command) ? refusalOfOwn(command, unchanged) : inner.refusalOf(command);
+  }
+
+  private static Optional<byte[]> refusalOfOwn(byte[] command, int level) {
+    boolean isKnown = CheckEntry.isAllowed(command, level) || decode(command).isPresent();
+    return isKnown ? Optional.empty() : Optional.of(LevelProtocol.reply(level));
   }
 
   /** Empty if the command is malformed, or if this program does not know the level. */
@@ -118,6 +125,11 @@ public final class LeveledStateMachine implements StateMachine, SlowWork {
       throw new IOException("the snapshot has level %d; this program knows only levels up to %d".formatted(stored, Level.HIGHEST));
     }
     return stored;
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    machine.offerForCheck(parts);
   }
 
   @Override

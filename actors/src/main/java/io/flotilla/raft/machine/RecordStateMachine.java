@@ -108,6 +108,11 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
   }
 
   @Override
+  public void offerForCheck(StateParts parts) {
+    parts.add("state", snapshot());
+  }
+
+  @Override
   public final long sizeBytes() {
     return sizeBytes(state);
   }

@@ -109,6 +109,12 @@ public final class SectionedStateMachine implements StateMachine {
   }
 
   @Override
+  public void offerForCheck(StateParts parts) {
+    base.offerForCheck(parts);
+    sections.forEach((tag, section) -> section.offerForCheck(parts.within("section " + tag)));
+  }
+
+  @Override
   public long sizeBytes() {
     long bytes = base.sizeBytes();
     for (StateMachine section : sections.values()) {

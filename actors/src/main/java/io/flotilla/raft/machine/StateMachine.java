@@ -75,6 +75,13 @@ public interface StateMachine {
   }
 
   /**
+   * Offers the state to a consistency check, which hashes it on each replica at the same index. By default, nothing is
+   * offered. If equal states give equal snapshots, {@code parts.add("state", snapshot())} is enough. A {@code HashMap}'s
+   * order can differ between replicas, and a replica with other bytes is stopped. This call must be quick.
+   */
+  default void offerForCheck(StateParts parts) {}
+
+  /**
    * For Flotilla's own services, which can keep their records on disk. Other state machines keep all their state in
    * memory.
    */

@@ -21,6 +21,9 @@ import java.util.random.RandomGenerator;
 
 /** An application's state machines on one node. Each name is a kind of group, with one group. */
 public final class MachineService implements Service {
+  /** In a consistency check, the names of the parts that an application offers begin with this. */
+  public static final String PARTS_OF_APPLICATION = "application";
+
   /** Later services of Flotilla take their kinds from here, so that they clash with no application. */
   private static final String RESERVED = "flotilla";
   /** The kinds of ZooKeeper's tree and of the file store's table, which every node has. */
@@ -63,7 +66,7 @@ public final class MachineService implements Service {
     return name;
   }
 
-  static boolean isOfApplication(String groupId) {
+  public static boolean isOfApplication(String groupId) {
     return GroupKinds.isOfService(groupId) && !groupId.startsWith(RESERVED) && !BUILT_IN.contains(GroupKinds.of(groupId));
   }
 

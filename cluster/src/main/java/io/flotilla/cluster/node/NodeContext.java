@@ -15,6 +15,7 @@ import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class NodeContext {
   private final ServiceList services;
   private final NodeHealth health;
   private final ClientAdmission admission = new ClientAdmission();
+  private final ReplicaChecks checks = new ReplicaChecks();
   private final Optional<SpaceReclaimer> reclaimer;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
@@ -123,6 +125,10 @@ public final class NodeContext {
   /** How much more the disk can take. Without a known limit, it is 1 PiB. */
   public long roomBytes() {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
+  }
+
+  ReplicaChecks checks() {
+    return checks;
   }
 
   NodeHealth health() {

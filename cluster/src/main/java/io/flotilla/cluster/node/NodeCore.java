@@ -217,7 +217,7 @@ public final class NodeCore {
       return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
           () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
           peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses, watchdog,
-          change -> roleListeners.forEach(listener -> listener.accept(groupId, change))));
+          node.checks(), change -> roleListeners.forEach(listener -> listener.accept(groupId, change))));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.flotilla.raft.Effect;
 import io.flotilla.raft.Health;
 import io.flotilla.raft.RoleReason;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.actor.WatchedPart;
 import java.time.Duration;
@@ -48,6 +49,10 @@ public final class NodeHealth implements ClusterHealth {
   /** A service adds its own disk to the watchdog. */
   public static Watchdog watchdogOf(NodeContext node) {
     return node.health().watchdog;
+  }
+
+  public static ReplicaChecks checksOf(NodeContext node) {
+    return node.checks();
   }
 
   /** From now on, the node answers other nodes, and asks those that it can reach. Call this while the node starts. */

@@ -6,6 +6,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Optional;
@@ -20,4 +21,4 @@ import java.util.function.Supplier;
  */
 public record ReplicaParts(String groupId, long generation, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> machines, Function<String, Optional<String>> addresses, NodeBudget budget, Pulses pulses,
-    Watchdog watchdog, Consumer<Effect.RoleChanged> onRoleChange) {}
+    Watchdog watchdog, ReplicaChecks checks, Consumer<Effect.RoleChanged> onRoleChange) {}

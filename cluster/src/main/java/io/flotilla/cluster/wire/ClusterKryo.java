@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.ViewChange;
 import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.check.CheckProtocol;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.history.Chronicler;
@@ -24,6 +25,6 @@ public final class ClusterKryo extends RecordModule {
         Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class,
         GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class, Chronicler.GetEvents.class,
         Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class, HealthProtocol.GetConditions.class,
-        HealthProtocol.Conditions.class);
+        HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class);
   }
 }

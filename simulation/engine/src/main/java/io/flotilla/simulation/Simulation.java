@@ -11,6 +11,7 @@ import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.raft.actor.Watchdog;
@@ -204,7 +205,7 @@ public final class Simulation implements AutoCloseable {
           }
         }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(),
         Optional.of(node.disk().records().databasesOf(persistenceId)), node.disk()::hasRoom, new NodeBudget(own), pulses, watchdog,
-        _ -> { }, node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
+        new ReplicaChecks(), _ -> { }, node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
     Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));
     Acknowledgements acknowledged = new Acknowledgements(world, watch, peer, node.spawn(group, SERVICE));

@@ -9,6 +9,8 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.check.CheckService;
+import io.flotilla.cluster.check.ConsistencyChecks;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.host.GroupManager;
@@ -170,6 +172,7 @@ public final class ClusterSimulation {
     AccessService access = core.add(new AccessService(node, controlsAccess));
     KvService store = core.add(new KvService(node, kv, settings.placement().moveBytesPerSecond(), MoveEvents.NONE));
     core.add(jobs.apply(node));
+    core.add(new CheckService(node, config, settings.version()));
     moreServices.forEach(service -> core.add(service.apply(node)));
     started.put(machine.id(), new Started(core, core.start(_ -> { }), store, access));
   }
@@ -305,6 +308,11 @@ public final class ClusterSimulation {
   /** The administration of upgrades through this node. */
   public UpgradeAdmin upgrades(String node) {
     return started.get(node).running().upgrades();
+  }
+
+  /** Consistency checks through this node. */
+  public ConsistencyChecks checks(String node) {
+    return new ConsistencyChecks(contextOf(node));
   }
 
   /** The recovery from lost nodes through this node. */

@@ -8,6 +8,7 @@ import io.flotilla.codec.Level;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.raft.machine.LevelProtocol;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
@@ -66,7 +67,7 @@ public final class LevelWatch {
         world.check((level > Level.FIRST) == isAfterRaise, LAW,
             "%s applies entry %d of %s at level %d, but the group was raised at entry %s", program.id(), index, key, level, raisedAt.get(key));
         byte[] reply = super.apply(index, timeMillis, command);
-        if (isRaise) {
+        if (isRaise && !CheckEntry.isCommand(command)) {
           onLevel(index, LevelProtocol.levelIn(reply));
         }
         if (groupId.equals(Registry.META)) {

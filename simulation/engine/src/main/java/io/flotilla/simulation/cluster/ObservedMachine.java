@@ -4,6 +4,7 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -34,6 +35,11 @@ public abstract class ObservedMachine implements StateMachine {
   @Override
   public void restore(InputStream content) throws IOException {
     machine.restore(content);
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    machine.offerForCheck(parts);
   }
 
   @Override

@@ -183,7 +183,7 @@ final class SimulatedPlatform implements Platform {
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
         () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), false, networkOf(replica), disk::read, disk::find,
         new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
-        Optional.of(replica.pulses()), replica.watchdog(), replica.onRoleChange(), machine.clock(),
+        Optional.of(replica.pulses()), replica.watchdog(), replica.checks(), replica.onRoleChange(), machine.clock(),
         world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
   }
 

@@ -6,6 +6,7 @@ import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -99,6 +100,11 @@ public final class WatchedMachine implements StateMachine {
     digest = header.readLong();
     machine.restore(content);
     watch.onMachine(peer, index, position, digest);
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    machine.offerForCheck(parts);
   }
 
   @Override

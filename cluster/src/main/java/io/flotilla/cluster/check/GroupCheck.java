@@ -1,0 +1,106 @@
+package io.flotilla.cluster.check;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.check.CheckVerdict.Outcome;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.raft.machine.CheckEntry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The steps of one group's check: append the entry, wait for the hashes, and act on the verdict. Each can be repeated. */
+record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
+  /** A check fails if a replica makes no progress for this long. */
+  static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConsistencyChecks.class);
+  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
+  private static final Duration POLL_PAUSE = Duration.ofMillis(250);
+  private static final Duration NEWS_INTERVAL = Duration.ofSeconds(1);
+
+  /** A check in progress is joined or awaited. Otherwise frequent callers could keep each check from ending. */
+  CompletionStage<CheckReply> begin(boolean mayJoin) {
+    return survey(0).thenCompose(now -> {
+      if (now.absences().isPresent()) {
+        return fail(now.absences().get());
+      }
+      if (!now.isInProgress()) {
+        return append(now);
+      }
+      return mayJoin ? completedFuture(now.progress()) : follow(now.progress()).thenCompose(_ -> begin(true));
+    });
+  }
+
+  /** A group that was just created or upgraded may lack the cluster's level. A full group must take the entry too. */
+  private CompletionStage<CheckReply> append(HashSurvey before) {
+    GroupRequest request = new GroupRequest(group.id(), GroupRequest.Kind.RECLAIMING_COMMAND, CheckEntry.command(), COMMAND_LIMIT, true);
+    return new LevelClient(node.groups()).raise(group.id(), CheckEntry.LEVEL)
+        .thenCompose(_ -> node.groups().send(request))
+        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? CheckEntry.indexIn(result) : OptionalLong.empty())
+        .thenCompose(index -> index.isEmpty() ? fail("the group does not take the check's entry in time")
+            : completedFuture(new HashSurvey(group, index.getAsLong(), before.reports()).progress()));
+  }
+
+  CompletionStage<CheckReply> progress(long index) {
+    long startNanos = node.clock().nanos();
+    return survey(index).thenCompose(first -> awaitNews(first, first, startNanos));
+  }
+
+  private CompletionStage<CheckReply> awaitNews(HashSurvey first, HashSurvey latest, long startNanos) {
+    if (latest.comparison().isPresent()) {
+      return conclude(latest.comparison().get());
+    }
+    if (latest.failures().isPresent()) {
+      return fail(latest.failures().get());
+    }
+    Optional<String> standstills = latest.standstillsSince(first);
+    if (node.clock().nanos() - startNanos >= (standstills.isEmpty() ? NEWS_INTERVAL : PATIENCE).toNanos()) {
+      return standstills.isEmpty() ? completedFuture(latest.progress()) : fail(standstills.get());
+    }
+    return node.time().after(POLL_PAUSE).thenCompose(_ -> survey(latest.index()))
+        .thenCompose(next -> awaitNews(next.index() == first.index() ? first : next, next, startNanos));
+  }
+
+  /** Follows the check to its end, and reports that. Only here is a failure stored, because a caller may name any index. */
+  CompletionStage<CheckReply> finish(CheckReply begun) {
+    return follow(begun).thenCompose(end -> {
+      CheckVerdict verdict = ((CheckReply.Ended) end).verdict();
+      switch (verdict.outcome()) {
+        case EQUAL -> LOG.info("The check of {} has passed: {}", group.id(), verdict.text());
+        case DIFFERENT -> LOG.error("The check of {} has found a difference: {}", group.id(), verdict.text());
+        case FAILED -> LOG.warn("The check of {} has failed: {}", group.id(), verdict.text());
+      }
+      return verdict.outcome() == Outcome.FAILED ? store(verdict) : completedFuture(end);
+    });
+  }
+
+  private CompletionStage<CheckReply> follow(CheckReply latest) {
+    return latest instanceof CheckReply.Running running ? progress(running.index()).thenCompose(this::follow) : completedFuture(latest);
+  }
+
+  private CompletionStage<CheckReply> conclude(Comparison comparison) {
+    return store(comparison.verdict());
+  }
+
+  private CompletionStage<CheckReply> store(CheckVerdict verdict) {
+    return new LastChecksClient(node.groups()).note(registry, group, verdict, node.clock().millis()).thenApply(isStored ->
+        new CheckReply.Ended(isStored ? verdict : verdict.withNote("status may not show this, because meta does not reply")));
+  }
+
+  private CompletionStage<HashSurvey> survey(long index) {
+    return new HashExchange(node).survey(group, index);
+  }
+
+  private static CompletionStage<CheckReply> fail(String reason) {
+    return completedFuture(new CheckReply.Ended(CheckVerdict.failed(reason)));
+  }
+}

@@ -1,0 +1,62 @@
+package io.flotilla.cluster.check;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.check.LastChecksMachine.NoteCheck;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/** Reads and writes the {@link LastChecksMachine}. Thread-safe. */
+public record LastChecksClient(GroupClient groups) {
+  private static final Duration LIMIT = Duration.ofSeconds(3);
+
+  /** By group, for the existing groups that have been checked. Empty if {@code meta} does not reply. */
+  public CompletionStage<Optional<SortedMap<String, LastCheck>>> read() {
+    return new RegistryClient(groups).read(LIMIT)
+        .thenCompose(registry -> registry.isEmpty() ? completedFuture(Optional.empty()) : read(registry.get()));
+  }
+
+  /** Below the section's level, the registry would get the query. */
+  CompletionStage<Optional<SortedMap<String, LastCheck>>> read(Registry registry) {
+    return new LevelClient(groups).read(Registry.META).thenCompose(level -> {
+      if (level.isEmpty() || level.get() < CheckEntry.LEVEL) {
+        return completedFuture(level.map(_ -> Collections.<String, LastCheck>emptySortedMap()));
+      }
+      return send(GroupRequest.Kind.QUERY, new byte[0]).thenApply(reply -> reply.map(all -> ofExisting(all, registry)));
+    });
+  }
+
+  private static SortedMap<String, LastCheck> ofExisting(byte[] encoded, Registry registry) {
+    SortedMap<String, LastCheck> checks = new TreeMap<>(LastChecksMachine.LastChecks.CODEC.decodeTrusted(encoded).byGroup());
+    checks.keySet().retainAll(registry.groups().keySet());
+    checks.entrySet().removeIf(check -> check.getValue().generation() != registry.groups().get(check.getKey()).generation());
+    return checks;
+  }
+
+  /** Returns whether {@code meta} has replied. The cluster must have the section's level. */
+  CompletionStage<Boolean> note(Registry registry, GroupEntry group, CheckVerdict verdict, long nowMillis) {
+    LastCheck check = new LastCheck(group.generation(), group.desiredNumber(), nowMillis, verdict);
+    NoteCheck note = new NoteCheck(group.id(), check, registry.number(), new TreeSet<>(registry.groups().keySet()));
+    return send(GroupRequest.Kind.RECLAIMING_COMMAND, NoteCheck.CODEC.encode(note)).thenApply(Optional::isPresent);
+  }
+
+  private CompletionStage<Optional<byte[]>> send(GroupRequest.Kind kind, byte[] payload) {
+    byte[] tagged = SectionedStateMachine.tagged(LastChecksMachine.TAG, payload);
+    return groups.send(new GroupRequest(Registry.META, kind, tagged, LIMIT, true))
+        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? Optional.of(result) : Optional.empty());
+  }
+}

@@ -1,0 +1,54 @@
+package io.flotilla.cluster.check;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.raft.machine.RecordStateMachine;
+import java.io.UncheckedIOException;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** Each group's {@link LastCheck}, as a section of {@code meta}. A command is answered with the group's new entry. */
+@Since(CheckEntry.LEVEL)
+public final class LastChecksMachine
+    extends RecordStateMachine<LastChecksMachine.LastChecks, LastChecksMachine.NoteCheck, LastCheck> {
+  public static final byte TAG = -8;
+
+  private static final long BYTES_PER_GROUP = 512;
+
+  @Since(CheckEntry.LEVEL)
+  record LastChecks(SortedMap<String, LastCheck> byGroup) {
+    static final RecordCodec<LastChecks> CODEC = RecordCodec.of(LastChecks.class);
+  }
+
+  /** Also forgets the groups that were gone when the registry had this number. */
+  @Since(CheckEntry.LEVEL)
+  record NoteCheck(String groupId, LastCheck check, long registryNumber, SortedSet<String> groupIds) {
+    static final RecordCodec<NoteCheck> CODEC = RecordCodec.of(NoteCheck.class);
+  }
+
+  LastChecksMachine() {
+    super(new LastChecks(new TreeMap<>()), LastChecks.CODEC, NoteCheck.CODEC, RecordCodec.of(LastCheck.class));
+  }
+
+  @Override
+  protected RecordStateMachine.Outcome<LastChecks, LastCheck> apply(LastChecks current, NoteCheck note) {
+    SortedMap<String, LastCheck> next = new TreeMap<>(current.byGroup);
+    next.entrySet().removeIf(known ->
+        known.getValue().generation() <= note.registryNumber && !note.groupIds.contains(known.getKey()));
+    LastCheck kept = next.merge(note.groupId, note.check, LastCheck::with);
+    return new RecordStateMachine.Outcome<>(new LastChecks(next), kept);
+  }
+
+  @Override
+  protected LastCheck refuse(MalformedException malformed) {
+    throw new UncheckedIOException(malformed);
+  }
+
+  @Override
+  protected long sizeBytes(LastChecks current) {
+    return BYTES_PER_GROUP * current.byGroup.size();
+  }
+}
