@@ -12,11 +12,13 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.text.Causes;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
@@ -47,6 +49,14 @@ final class CopiedMachine implements StateMachine {
   @Since(3)
   record Restoring(UUID backup, List<byte[]> pages, boolean isDone, long indexShift, long timeShiftMillis) {
     static final RecordCodec<Restoring> CODEC = RecordCodec.of(Restoring.class);
+
+    /** For a check. The pages are not encoded, because that would copy all of them. */
+    void writeTo(OutputStream out) throws IOException {
+      out.write(CODEC.encode(new Restoring(backup, List.of(), isDone, indexShift, timeShiftMillis)));
+      for (byte[] page : pages) {
+        out.write(page);
+      }
+    }
   }
 
   private final Supplier<SessionMachine> empty;
@@ -84,7 +94,7 @@ final class CopiedMachine implements StateMachine {
   /** The backup learns of a failure when it reads the first page, because the command's reply must be the same everywhere. */
   private SnapshotContent snapshotOrFailure() {
     try {
-      return machine.snapshot();
+      return machine.snapshotForBackup();
     } catch (RuntimeException failure) {
       return _ -> {
         throw failure;
@@ -196,6 +206,12 @@ final class CopiedMachine implements StateMachine {
       in.unread(ByteBuffer.allocate(Integer.BYTES).putInt(first).array());
     }
     machine.restore(in);
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    parts.add("restore", restoring.isPresent() ? restoring.get()::writeTo : _ -> { });
+    machine.offerForCheck(parts);
   }
 
   @Override

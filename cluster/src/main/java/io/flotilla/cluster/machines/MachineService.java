@@ -5,6 +5,7 @@ import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
@@ -54,7 +55,8 @@ public final class MachineService implements Service {
     RandomGenerator random = node.newRandom();
     sessionId = new UUID(random.nextLong(), random.nextLong());
     machines.forEach((name, machine) -> kinds.put(checked(name),
-        (_, generation) -> new CopiedMachine(() -> new SessionMachine(name, generation, machine.get()))));
+        (groupId, generation) -> new CopiedMachine(() -> new SessionMachine(name, generation, 1, machine.get(),
+            () -> NodeHealth.checksOf(node).suspect(groupId)))));
   }
 
   /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */

@@ -2,7 +2,11 @@ package io.flotilla.cluster.machines;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,11 +22,29 @@ final class MachineSessions {
 
   private static final long SESSION_BYTES = 200;
   private static final long REPLY_BYTES = 80;
+  /** An exception's text can differ between replicas. So from level 5 on, the limit counts each as this long. */
+  private static final long EXCEPTION_BYTES = 1_000;
+  /** Each encoded exception begins like this one, up to the last byte, which is the text's length. */
+  private static final byte[] EMPTY_EXCEPTION = MachineReply.CODEC.encode(new MachineReply.Threw(""));
 
   /** The sessions in a snapshot, the least recently used first. */
   @Since(2)
   record Saved(List<SavedSession> sessions) {
     static final RecordCodec<Saved> CODEC = RecordCodec.of(Saved.class);
+
+    /** Leaves out the replies, which may differ between replicas without harm. */
+    void writeStampsTo(OutputStream stream) throws IOException {
+      DataOutputStream out = new DataOutputStream(stream);
+      for (SavedSession session : sessions) {
+        out.writeUTF(session.id().toString());
+        out.writeLong(session.lastUsedMillis());
+        out.writeLong(session.firstOutstanding());
+        out.writeInt(session.replies().size());
+        for (SavedReply reply : session.replies()) {
+          out.writeLong(reply.sequence());
+        }
+      }
+    }
   }
 
   @Since(2)
@@ -39,6 +61,8 @@ final class MachineSessions {
 
   private final LinkedHashMap<UUID, Session> byLastUse = new LinkedHashMap<>();
   private long replyBytes;
+  /** What the exceptions lack of {@link #EXCEPTION_BYTES} each. It is negative for longer ones. */
+  private long paddingBytes;
 
   static MachineSessions of(Saved saved) {
     MachineSessions sessions = new MachineSessions();
@@ -62,8 +86,9 @@ final class MachineSessions {
   }
 
   /** No session ends early to make room. Otherwise its stamp could be applied twice. */
-  boolean hasRoomFor(UUID id, long maxBytes) {
-    return byLastUse.containsKey(id) || sizeBytes() < maxBytes;
+  boolean hasRoomFor(UUID id, long maxBytes, int level) {
+    long countedBytes = level >= MachineHeader.LEVEL ? sizeBytes() + paddingBytes : sizeBytes();
+    return byLastUse.containsKey(id) || countedBytes < maxBytes;
   }
 
   private Session use(UUID id, long timeMillis, long firstOutstanding) {
@@ -78,11 +103,21 @@ final class MachineSessions {
   private void keep(Session session, long sequence, byte[] reply) {
     session.replies.put(sequence, reply);
     replyBytes += REPLY_BYTES + reply.length;
+    paddingBytes += paddingOf(reply);
   }
 
   private void drop(SortedMap<Long, byte[]> replies) {
-    replies.values().forEach(reply -> replyBytes -= REPLY_BYTES + reply.length);
+    for (byte[] reply : replies.values()) {
+      replyBytes -= REPLY_BYTES + reply.length;
+      paddingBytes -= paddingOf(reply);
+    }
     replies.clear();
+  }
+
+  private static long paddingOf(byte[] reply) {
+    int prefix = EMPTY_EXCEPTION.length - 1;
+    boolean isException = reply.length > prefix && Arrays.equals(reply, 0, prefix, EMPTY_EXCEPTION, 0, prefix);
+    return isException ? EXCEPTION_BYTES - reply.length : 0;
   }
 
   /** The oldest session ends after this time. {@code Long.MAX_VALUE} if there is none. */

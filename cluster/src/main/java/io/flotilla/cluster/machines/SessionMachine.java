@@ -4,17 +4,21 @@ import io.flotilla.cluster.machines.MachineCommand.Alarmed;
 import io.flotilla.cluster.machines.MachineCommand.ForgetSessions;
 import io.flotilla.cluster.machines.MachineCommand.Guarded;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * An application's state machine with sessions around it, so that a repeated command is applied only once.
  *
- * <p>A query is the byte 0, followed by the application's bytes. A snapshot is the length of the sessions as four bytes, the
- * sessions, and the application's snapshot.
+ * <p>A query is the byte 0, followed by the application's bytes. A snapshot is the {@link MachineHeader}, the length
+ * of the sessions as four bytes, the sessions, and the application's snapshot.
  */
 public final class SessionMachine implements StateMachine {
   static final int MAX_REPLY_BYTES = 1 << 20;
@@ -37,20 +41,30 @@ public final class SessionMachine implements StateMachine {
 
   private final String name;
   private final long generation;
+  private final int codeVersion;
   private final StateMachine machine;
+  private final Runnable onThrow;
+  private MachineHeader header = MachineHeader.FIRST;
   private MachineSessions sessions = new MachineSessions();
   private int level;
   private boolean mayHaveData;
 
   public SessionMachine(String name, StateMachine machine) {
-    this(name, 0, machine);
+    this(name, machine, () -> { });
+  }
+
+  /** {@code onThrow} runs when a command has thrown an exception, which it may not have done on other replicas. */
+  public SessionMachine(String name, StateMachine machine, Runnable onThrow) {
+    this(name, 0, MachineHeader.FIRST.version(), machine, onThrow);
   }
 
   /** Refuses the commands that were sent to a group before this generation. */
-  SessionMachine(String name, long generation, StateMachine machine) {
+  SessionMachine(String name, long generation, int codeVersion, StateMachine machine, Runnable onThrow) {
     this.name = name;
     this.generation = generation;
+    this.codeVersion = codeVersion;
     this.machine = machine;
+    this.onThrow = onThrow;
   }
 
   static byte[] wrapQuery(byte[] query) {
@@ -63,7 +77,7 @@ public final class SessionMachine implements StateMachine {
     try {
       return switch (MachineCommand.CODEC.decode(bytes)) {
         case Stamped stamped -> runOnce(index, timeMillis, stamped);
-        case Guarded(_, var maxSessionBytes, var stamped) -> sessions.hasRoomFor(stamped.sessionId(), maxSessionBytes)
+        case Guarded(_, var maxSessionBytes, var stamped) -> sessions.hasRoomFor(stamped.sessionId(), maxSessionBytes, level)
             ? runOnce(index, timeMillis, stamped) : MachineReply.CODEC.encode(new MachineReply.SessionsFull());
         case Alarmed(var command) -> MachineReply.CODEC.encode(run(index, timeMillis, command));
         case ForgetSessions _ -> new byte[0];
@@ -89,7 +103,16 @@ public final class SessionMachine implements StateMachine {
       throw new LocalError("the state machine %s threw %s at index %d".formatted(name, local, index), local);
     } catch (Exception thrown) { // Other JVM languages also throw checked exceptions.
       LOG.warn("The state machine {} threw an exception at index {}", name, index, thrown);
+      noteThrowAt(index);
       return replyOf(thrown);
+    }
+  }
+
+  /** The snapshots of lower levels have no digest. So a replica that has started from one could not count their throws. */
+  private void noteThrowAt(long index) {
+    if (level >= MachineHeader.LEVEL) {
+      header = header.withThrowAt(index);
+      onThrow.run();
     }
   }
 
@@ -140,9 +163,19 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public SnapshotContent snapshot() {
+    return snapshotWith(header);
+  }
+
+  /** It has no digest, so a group of any level can restore version 1. */
+  SnapshotContent snapshotForBackup() {
+    return snapshotWith(header.withoutThrows());
+  }
+
+  private SnapshotContent snapshotWith(MachineHeader frozen) {
     MachineSessions.Saved saved = sessions.view();
     SnapshotContent content = machine.snapshot();
     return out -> {
+      frozen.writeTo(out);
       byte[] bytes = MachineSessions.Saved.CODEC.encode(saved);
       out.write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
       out.write(bytes);
@@ -152,10 +185,27 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public void restore(InputStream content) throws IOException {
-    int length = new DataInputStream(content).readInt();
+    PushbackInputStream start = new PushbackInputStream(content, Integer.BYTES);
+    header = MachineHeader.readFrom(start);
+    int length = new DataInputStream(start).readInt();
     sessions = MachineSessions.of(MachineSessions.Saved.CODEC.decode(content.readNBytes(length)));
     machine.restore(content);
     mayHaveData = true;
+  }
+
+  /** Two versions of an application may write one state in different ways. So their parts get different names. */
+  @Override
+  public void offerForCheck(StateParts parts) {
+    MachineHeader frozen = header;
+    parts.add("exceptions", out -> new DataOutputStream(out).writeLong(frozen.thrownDigest()));
+    parts.add("sessions", sessions.view()::writeStampsTo);
+    if (MachineService.isOfApplication(GroupKinds.firstGroupOf(name))) {
+      parts.add("version", out -> new DataOutputStream(out).writeInt(frozen.version()));
+      parts.add("code-v" + codeVersion, _ -> { });
+      machine.offerForCheck(parts.within(MachineService.PARTS_OF_APPLICATION + "-v" + codeVersion));
+    } else {
+      machine.offerForCheck(parts);
+    }
   }
 
   /** Only for queries, because a replica that has started from a snapshot cannot know. */

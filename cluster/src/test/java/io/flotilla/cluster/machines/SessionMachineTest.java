@@ -1,5 +1,6 @@
 package io.flotilla.cluster.machines;
 
+import static io.flotilla.raft.machine.StateView.hashesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.persistence.SnapshotContent;
@@ -23,9 +24,13 @@ class SessionMachineTest {
   private static final class Echo implements StateMachine {
     int applied;
     long alarmMillis = 5;
+    Optional<String> failure = Optional.empty();
 
     @Override
     public byte[] apply(long index, long timeMillis, byte[] command) {
+      if (failure.isPresent()) {
+        throw new IllegalStateException(failure.get());
+      }
       applied++;
       return command;
     }
@@ -123,6 +128,48 @@ class SessionMachineTest {
     byte[] command = machine.alarm().orElseThrow().command();
     assertThat(machine.commandCheck().refusalOf(command)).isEmpty();
     assertThat(bytesOf(MachineReply.CODEC.decodeTrusted(machine.apply(1, 5, command)))).containsExactly(Byte.MIN_VALUE);
+  }
+
+  /** A replica whose only command has thrown an exception with this text, or has not thrown. */
+  private static SessionMachine afterCommand(int level, Optional<String> failure) {
+    Echo inner = new Echo();
+    inner.failure = failure;
+    SessionMachine replica = new SessionMachine("echo", inner);
+    replica.useLevel(level);
+    replica.apply(1, 0, MachineCommand.CODEC.encode(new MachineCommand.Stamped(SESSION, 0, 0, new byte[0])));
+    return replica;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, true", "5, false"})
+  void fromLevel5OnAThrowChangesTheHashesAlsoAfterARestore(int level, boolean isEqual) throws IOException {
+    SessionMachine threw = afterCommand(level, Optional.of("a bug"));
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    threw.snapshot().writeTo(written);
+    machine.useLevel(level);
+    machine.restore(new ByteArrayInputStream(written.toByteArray()));
+
+    assertThat(hashesOf(machine)).isEqualTo(hashesOf(threw));
+    assertThat(hashesOf(machine).equals(hashesOf(afterCommand(level, Optional.empty())))).isEqualTo(isEqual);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, false", "5, true"})
+  void fromLevel5OnAnExceptionsTextDoesNotDecideWhetherTheSessionsAreFull(int level, boolean isEqual) {
+    SessionMachine brief = afterCommand(level, Optional.of(""));
+    SessionMachine wordy = afterCommand(level, Optional.of("x".repeat(900)));
+    byte[] next = MachineCommand.CODEC.encode(
+        new MachineCommand.Guarded(0, 700, new MachineCommand.Stamped(new UUID(3, 4), 0, 0, new byte[0])));
+    brief.apply(2, 0, next);
+    wordy.apply(2, 0, next);
+
+    assertThat(hashesOf(brief).equals(hashesOf(wordy))).isEqualTo(isEqual);
+  }
+
+  @Test
+  void twoVersionsOfTheCodeOfferDifferentNamesEvenWithoutOwnParts() {
+    assertThat(hashesOf(new SessionMachine("echo", 0, 2, new Echo(), () -> { })).keySet())
+        .isNotEqualTo(hashesOf(machine).keySet());
   }
 
   @Test

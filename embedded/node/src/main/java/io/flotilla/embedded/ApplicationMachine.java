@@ -6,10 +6,12 @@ import io.flotilla.embedded.ContextLoader.Code;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Calls an application's machine with the application's class loader, and notes its failures. It changes no result. */
@@ -78,6 +80,27 @@ final class ApplicationMachine implements StateMachine {
       machine.useLevel(level);
       return null;
     });
+  }
+
+  /** Notes no failure, because the check reports it, and the replica continues. */
+  @Override
+  public void offerForCheck(StateParts parts) {
+    Executor withLoader = loader.on(Runnable::run);
+    withLoader.execute(() -> machine.offerForCheck(new StateParts() {
+      @Override
+      public void add(String part, SnapshotContent content) {
+        requireNonNull(content, "content");
+        parts.add(part, out -> loader.call(() -> {
+          content.writeTo(out);
+          return null;
+        }));
+      }
+
+      @Override
+      public void afterwards(Runnable release) {
+        parts.afterwards(() -> withLoader.execute(release));
+      }
+    }));
   }
 
   /** Does not note an ordinary exception, because the client gets that as its reply. */
