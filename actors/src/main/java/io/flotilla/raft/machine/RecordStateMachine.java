@@ -53,6 +53,11 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     return Optional.empty();
   }
 
+  /** The state without what may differ between healthy replicas. Called by any thread. */
+  protected S comparable(S current) {
+    return current;
+  }
+
   /** The level of the group. */
   protected int level() {
     return level;
@@ -109,7 +114,8 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
 
   @Override
   public void offerForCheck(StateParts parts) {
-    parts.add("state", snapshot());
+    S frozen = state;
+    parts.add("state", out -> out.write(states.encode(comparable(frozen))));
   }
 
   @Override

@@ -56,6 +56,11 @@ public final class SnapshotParts<P> {
   }
 
   public SnapshotContent endWith(P last) {
+    return add(last).content();
+  }
+
+  /** The parts so far. Without a last part, they can be compared, but not read. */
+  public SnapshotContent content() {
     return target -> {
       CRC32C checksum = new CRC32C();
       DataOutputStream out = new DataOutputStream(new CheckedOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), checksum));
@@ -64,7 +69,6 @@ public final class SnapshotParts<P> {
       } catch (UncheckedIOException wrapped) {
         throw wrapped.getCause();
       }
-      write(out, last);
       out.writeInt((int) checksum.getValue());
       out.flush();
     };

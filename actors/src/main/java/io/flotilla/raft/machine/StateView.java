@@ -9,8 +9,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
@@ -20,7 +23,7 @@ public final class StateView implements StateParts, AutoCloseable {
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final int HASH_BYTES = 16;
 
-  private final SortedMap<String, SnapshotContent> parts = new TreeMap<>();
+  private final SequencedMap<String, SnapshotContent> parts = new LinkedHashMap<>();
   private final List<Runnable> releases = new ArrayList<>();
 
   /** Hashes a machine on the calling thread. */
@@ -46,7 +49,10 @@ public final class StateView implements StateParts, AutoCloseable {
   /** By part, the first half of its SHA-256. {@code onHashed} gets the size of each block, and may wait or throw. */
   public SortedMap<String, String> hashes(IntConsumer onHashed) {
     SortedMap<String, String> hashes = new TreeMap<>();
-    parts.forEach((name, content) -> hashes.put(name, hashOf(content, onHashed)));
+    while (!parts.isEmpty()) { // Each part is dropped at once. Otherwise it would keep old values until the largest one ends.
+      Map.Entry<String, SnapshotContent> part = parts.pollFirstEntry();
+      hashes.put(part.getKey(), hashOf(part.getValue(), onHashed));
+    }
     return hashes;
   }
 

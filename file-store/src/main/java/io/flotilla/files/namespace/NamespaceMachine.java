@@ -8,6 +8,7 @@ import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import io.flotilla.raft.machine.layers.LayersSpilling;
 import java.io.IOException;
@@ -76,6 +77,11 @@ public final class NamespaceMachine implements StateMachine {
   public Optional<Alarm> alarm() {
     long timeMillis = namespace.nextDeadlineMillis();
     return timeMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(timeMillis, EXPIRE));
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    new CheckedParts(namespace).offer(parts);
   }
 
   @Override

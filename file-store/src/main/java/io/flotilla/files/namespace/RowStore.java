@@ -25,6 +25,8 @@ import java.util.function.ToLongFunction;
  * part of the stored format.
  */
 final class RowStore {
+  static final Span ALL = new Span(new byte[] {'A'}, new byte[] {'z' + 1});
+
   final LayeredRecords<byte[]> records = new LayeredRecords<>(new BytesForm());
 
   private final SortedMap<Character, Rows<?>> collections = new TreeMap<>();
@@ -44,7 +46,7 @@ final class RowStore {
 
   /** A store that shows this moment, and cannot change. Create its collections, and then {@link #restore} their totals. */
   RowStore keep() {
-    return new RowStore(Optional.of(records.keep(new Span(new byte[] {'A'}, new byte[] {'z' + 1}))));
+    return new RowStore(Optional.of(records.keep(ALL)));
   }
 
   void closeKept() {

@@ -39,6 +39,7 @@ import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -290,6 +291,11 @@ public final class KvStateMachine implements StateMachine {
 
   private long nextReportMillis() {
     return Math.max(votes.dueMillis().orElse(Long.MAX_VALUE), reportedMillis + REPORT_MILLIS);
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    CheckedParts.offer(parts, store, sessions, moves, votes, writeFreeze);
   }
 
   @Override

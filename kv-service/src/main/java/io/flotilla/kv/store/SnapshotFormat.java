@@ -45,12 +45,12 @@ final class SnapshotFormat {
   private static final int VERSION_WITH_PARTS = 2;
   private static final int VERSION_WITH_FILES = 3;
   private static final int BUFFER_BYTES = 64 * 1024;
-  private static final RecordCodec<LeaseId> LEASE_ID = RecordCodec.of(LeaseId.class);
-  private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
-  private static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
-  private static final RecordCodec<Votes.Stored> VOTE = RecordCodec.of(Votes.Stored.class);
-  private static final RecordCodec<KeyLocks.Reservation> RESERVATION = RecordCodec.of(KeyLocks.Reservation.class);
-  private static final RecordCodec<NamedPart> PART = RecordCodec.of(NamedPart.class);
+  static final RecordCodec<LeaseId> LEASE_ID = RecordCodec.of(LeaseId.class);
+  static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
+  static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
+  static final RecordCodec<Votes.Stored> VOTE = RecordCodec.of(Votes.Stored.class);
+  static final RecordCodec<KeyLocks.Reservation> RESERVATION = RecordCodec.of(KeyLocks.Reservation.class);
+  static final RecordCodec<NamedPart> PART = RecordCodec.of(NamedPart.class);
 
   private SnapshotFormat() {}
 
@@ -91,14 +91,19 @@ final class SnapshotFormat {
 
   /** A view of the current state, which can be written later from any thread. */
   static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes, WriteFreeze writeFreeze) {
-    List<NamedPart> parts = new ArrayList<>();
-    writeFreeze.current().map(HoldPart::new).ifPresent(parts::add);
-    store.restore().map(RestorePart::new).ifPresent(parts::add);
-    store.cacheHolds.view().stream().map(CacheHoldPart::new).forEach(parts::add);
+    List<NamedPart> parts = namedPartsOf(store, writeFreeze);
     State state = new State(store.revisions.latest(), store.revisions.timeMillis(), RecordSection.of(store.records.store()), sessions.view(),
         List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)), votes.view(),
         store.keyLocks.reservations(), parts);
     return out -> write(out, state);
+  }
+
+  static List<NamedPart> namedPartsOf(Store store, WriteFreeze writeFreeze) {
+    List<NamedPart> parts = new ArrayList<>();
+    writeFreeze.current().map(HoldPart::new).ifPresent(parts::add);
+    store.restore().map(RestorePart::new).ifPresent(parts::add);
+    store.cacheHolds.view().stream().map(CacheHoldPart::new).forEach(parts::add);
+    return parts;
   }
 
   private static void write(OutputStream out, State state) throws IOException {

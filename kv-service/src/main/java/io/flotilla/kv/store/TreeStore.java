@@ -7,6 +7,7 @@ import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.layers.LayeredRecords;
 import io.flotilla.raft.machine.layers.MergedScan.Direction;
 import io.flotilla.raft.machine.layers.RecordsView;
@@ -180,6 +181,10 @@ class TreeStore {
   /** A view of the current records, which later writes do not change. Takes constant time. */
   RecordsView<Versioned> view() {
     return records.keep(Spans.covering(KeyRange.ALL));
+  }
+
+  void offerForCheck(StateParts parts) {
+    records.offerForCheck(parts, "keys", Spans.covering(KeyRange.ALL));
   }
 
   /** See {@link LayeredRecords#estimate}. */

@@ -2,11 +2,14 @@ package io.flotilla.mapreduce.actor;
 
 import io.flotilla.codec.MalformedException;
 import io.flotilla.mapreduce.scheduler.JobCommand;
+import io.flotilla.mapreduce.scheduler.JobRecord;
 import io.flotilla.mapreduce.scheduler.JobRegistry;
 import io.flotilla.mapreduce.scheduler.LogReply;
 import io.flotilla.mapreduce.scheduler.Stage;
 import io.flotilla.raft.machine.RecordStateMachine;
 import io.flotilla.raft.machine.SectionedStateMachine;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The job registry as a replicated state machine. It is one section of the group {@code meta}. */
 public final class JobsStateMachine extends RecordStateMachine<JobRegistry, JobCommand, LogReply> {
@@ -39,6 +42,13 @@ public final class JobsStateMachine extends RecordStateMachine<JobRegistry, JobC
   @Override
   protected LogReply refuse(MalformedException malformed) {
     return new LogReply.Malformed(malformed.getMessage());
+  }
+
+  @Override
+  protected JobRegistry comparable(JobRegistry registry) {
+    SortedMap<Long, JobRecord> jobs = new TreeMap<>(registry.jobs());
+    jobs.replaceAll((_, job) -> job.withAsciiDigits());
+    return new JobRegistry(registry.epoch(), registry.coordinator(), registry.lastNumber(), jobs);
   }
 
   @Override

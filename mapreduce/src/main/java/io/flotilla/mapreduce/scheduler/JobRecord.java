@@ -49,4 +49,14 @@ public record JobRecord(long number, String requestId, JobSpec spec, long submit
   public JobRecord inBrief() {
     return new JobRecord(number, requestId, spec.inBrief(), submittedMillis, stage);
   }
+
+  /** The names of tasks in a summary have the digits of the locale of the replica that made it. */
+  public JobRecord withAsciiDigits() {
+    return withStage(switch (stage) {
+      case Stage.Ending(var result, var map, var reduce) -> new Stage.Ending(result, map.withAsciiDigits(), reduce.withAsciiDigits());
+      case Stage.Ended(var result, var map, var reduce, long endedMillis) ->
+          new Stage.Ended(result, map.withAsciiDigits(), reduce.withAsciiDigits(), endedMillis);
+      case Stage.Planning _, Stage.Running _ -> stage;
+    });
+  }
 }

@@ -51,4 +51,16 @@ public record PhaseSummary(int tasks, int done, int retries, int backups, Counte
         .map(bad -> new BadRecord(new TaskId(jobId, phase, task.getKey()).toString(), bad.getKey(), bad.getValue())))
         .limit(BAD_RECORDS).toList();
   }
+
+  PhaseSummary withAsciiDigits() {
+    return new PhaseSummary(tasks, done, retries, backups, counters,
+        slowest.stream().map(slow -> new SlowTask(asciiOf(slow.task()), slow.node(), slow.millis(), slow.medianMillis())).toList(),
+        badRecords.stream().map(bad -> new BadRecord(asciiOf(bad.task()), bad.at(), bad.reason())).toList());
+  }
+
+  private static String asciiOf(String task) {
+    StringBuilder ascii = new StringBuilder();
+    task.codePoints().map(each -> Character.isDigit(each) ? '0' + Character.digit(each, 10) : each).forEach(ascii::appendCodePoint);
+    return ascii.toString();
+  }
 }

@@ -5,6 +5,7 @@ import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,6 +111,16 @@ public final class LayeredRecords<V> {
   /** A view of the span that later writes do not change. Takes constant time. */
   public RecordsView<V> keep(Span span) {
     return viewOf(top.copy(), database -> database.read(span.start(), span.end()));
+  }
+
+  /**
+   * Offers the span to a consistency check. Until that ends, the current layers stay in memory, and the current files on
+   * the disk. Offer this part last, because it takes longest.
+   */
+  public void offerForCheck(StateParts parts, String name, Span span) {
+    RecordsView<V> view = keep(span);
+    parts.afterwards(view::close);
+    parts.add(name, view.contentOf(span));
   }
 
   private RecordsView<V> viewOf(Layer<V> newest, Function<RecordDatabase, RecordDatabase.Reader> reader) {

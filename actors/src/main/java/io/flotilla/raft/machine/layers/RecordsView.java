@@ -1,6 +1,8 @@
 package io.flotilla.raft.machine.layers;
 
 import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.PartWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -29,6 +31,15 @@ public final class RecordsView<V> implements AutoCloseable {
   /** Begins a scan at the first record of the span. A view has only one scan at a time. */
   public MergedScan<V> open(Span span, MergedScan.Direction direction) {
     return new MergedScan<>(form, layers, database, span, direction);
+  }
+
+  /** The same bytes for the same records, wherever they are. */
+  SnapshotContent contentOf(Span span) {
+    return PartWriter.content(out -> {
+      for (MergedScan<V> scan = open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
+        out.write(scan.key(), form.encode(scan.record()));
+      }
+    });
   }
 
   /** The entry of the key in the newest layer, or null. */

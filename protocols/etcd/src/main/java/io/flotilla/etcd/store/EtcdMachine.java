@@ -9,6 +9,7 @@ import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import io.flotilla.raft.machine.layers.LayersSpilling;
 import java.io.IOException;
@@ -179,6 +180,11 @@ public final class EtcdMachine implements StateMachine {
   }
 
   // Snapshots
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    state.offerForCheck(parts);
+  }
 
   @Override
   public SnapshotContent snapshot() {

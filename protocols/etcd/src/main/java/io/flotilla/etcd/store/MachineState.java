@@ -3,7 +3,9 @@ package io.flotilla.etcd.store;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.SnapshotFiles;
+import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.SnapshotParts;
+import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -39,8 +41,19 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
       parts.add(space.floorSweep());
     }
     return parts.addAll(space.leases.view(), (_, lease) -> new LeasePart(lease))
-        .endWith(new LastPart(space.rows.isOnDisk(), space.revision(), space.timeMillis(), space.usage(),
-            space.compaction(), loader.current(), sessions.all(), new TreeMap<>(members)));
+        .endWith(lastPart(space.rows.isOnDisk()));
+  }
+
+  private LastPart lastPart(boolean hasFiles) {
+    return new LastPart(hasFiles, space.revision(), space.timeMillis(), space.usage(),
+        space.compaction(), loader.current(), sessions.all(), new TreeMap<>(members));
+  }
+
+  /** Each step of the sweep is a command, so all replicas also have the same old versions. */
+  void offerForCheck(StateParts parts) {
+    parts.add("counters and sessions", PartWriter.contentOf(List.<Part>of(space.floorSweep(), lastPart(false)), PARTS::encode));
+    parts.add("leases", PartWriter.contentOf(space.leases.view(), lease -> PARTS.encode(new LeasePart(lease))));
+    space.rows.offerForCheck(parts, "keys", Rows.ALL);
   }
 
   /** Fills an empty state. */

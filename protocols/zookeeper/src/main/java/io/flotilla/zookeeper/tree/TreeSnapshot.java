@@ -2,13 +2,18 @@ package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.SnapshotParts;
+import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 
 /** The {@link SnapshotParts} of the tree. The last part is {@link End}. */
 final class TreeSnapshot {
+
+  private static final RecordCodec<Znode> ZNODE = RecordCodec.of(Znode.class);
 
   private TreeSnapshot() {}
 
@@ -30,6 +35,14 @@ final class TreeSnapshot {
         .addAll(tree.sessions.view(), (_, session) -> new SessionPart(session))
         .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode))
         .endWith(new End(tree.counters(), tree.attempt));
+  }
+
+  /** A snapshot has nothing that may differ between replicas, so a check compares all of it. */
+  static void offerForCheck(Tree tree, StateParts parts) {
+    parts.add("counters", PartWriter.contentOf(List.of(new End(tree.counters(), tree.attempt)), Part.CODEC::encode));
+    parts.add("sessions", PartWriter.contentOf(tree.sessions.view(), session -> Part.CODEC.encode(new SessionPart(session))));
+    parts.add("import", PartWriter.contentOf(tree.imported.view(), ZNODE::encode));
+    parts.add("znodes", PartWriter.contentOf(tree.znodes.view(), ZNODE::encode));
   }
 
   static Tree read(InputStream content) throws IOException {

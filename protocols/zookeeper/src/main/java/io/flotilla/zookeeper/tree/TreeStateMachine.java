@@ -7,6 +7,7 @@ import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,6 +145,11 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     OptionalLong dueMillis = new Lifecycle(tree).dueMillis();
     return dueMillis.isEmpty() ? Optional.empty()
         : Optional.of(new Alarm(Math.min(dueMillis.getAsLong(), tree.timeMillis() + SAVE_TIME_MILLIS), SWEEP));
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    TreeSnapshot.offerForCheck(tree, parts);
   }
 
   @Override
