@@ -50,7 +50,7 @@ final class Handover {
     }
     return group.replicas().stream().filter(replica -> !replica.node().equals(self) && group.voters().contains(replica.node()))
         .filter(replica -> !PeerId.isWitness(replica.node()))
-        .filter(replica -> conditions.getOrDefault(replica.node(), List.of()).stream().noneMatch(found -> found.stalls(group.id())))
+        .filter(replica -> conditions.getOrDefault(replica.node(), List.of()).stream().noneMatch(found -> found.disables(group.id())))
         .max(Comparator.comparingLong(ReplicaView::lastIndex)
             .thenComparingInt(replica -> MurmurHash3.stringHashing().hash(group.id() + replica.node())))
         .map(ReplicaView::node);

@@ -23,6 +23,7 @@ import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
+import io.flotilla.persistence.rocksdb.QuarantineStore;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.RaftAlgorithm;
@@ -35,6 +36,7 @@ import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -131,6 +133,16 @@ final class ProcessPlatform implements Platform {
   }
 
   @Override
+  public DurableRecord quarantineRecord() {
+    return QuarantineStore.of(persistence).marks();
+  }
+
+  @Override
+  public String copyReplicas() {
+    return QuarantineStore.of(persistence).copy(Instant.now()).toString();
+  }
+
+  @Override
   public boolean hasRoom() {
     return persistence.hasRoom();
   }
@@ -157,7 +169,7 @@ final class ProcessPlatform implements Platform {
         machineMayBlock, networkOf(replica), persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), Optional.of(records.databases()),
         persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), replica.watchdog(), replica.checks(),
-        replica.onRoleChange(), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+        replica.quarantine(), replica.onRoleChange(), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 
   private Network networkOf(ReplicaParts replica) {

@@ -33,7 +33,8 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   static final String LOCK_FILE = "LOCK";
   /** What a node creates, replaces and deletes in its folder, apart from the database. */
-  private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token", "files");
+  private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token", "files",
+      "quarantine");
   private static final int MAX_HOLDER_BYTES = 64;
   /** The real paths of the folders that this JVM has locked. Closing a second channel to a lock file would release its lock. */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();

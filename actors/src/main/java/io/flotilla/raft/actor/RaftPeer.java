@@ -135,7 +135,7 @@ public final class RaftPeer {
     this.context = context;
     this.replica = replica;
     this.settings = replica.settings();
-    this.watchedMachine = replica.watchdog().watch(WatchedPart.Kind.STATE_MACHINE, "the state machine of " + replica.groupId());
+    this.watchedMachine = replica.watchdog().watchMachineOf(replica.groupId());
     this.machine = context.spawn(StateMachineActor.create(replica, context.getSelf(), watchedMachine), "state-machine",
         DispatcherSelector.fromConfig(replica.machineMayBlock() ? RaftGroupSettings.DISK_DISPATCHER : RaftGroupSettings.DISPATCHER));
     this.log =

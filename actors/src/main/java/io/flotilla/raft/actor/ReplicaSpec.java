@@ -37,15 +37,15 @@ import java.util.random.RandomGenerator;
 public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> stateMachines, boolean machineMayBlock, Network network, JournalArchive journalArchive,
     SnapshotArchive snapshotArchive, SnapshotSpool spool, Optional<RecordDatabases> databases, BooleanSupplier hasRoom,
-    NodeBudget budget, Optional<Pulses> pulses, Watchdog watchdog, ReplicaChecks checks,
+    NodeBudget budget, Optional<Pulses> pulses, Watchdog watchdog, ReplicaChecks checks, Quarantine quarantine,
     Consumer<Effect.RoleChanged> onRoleChange, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
 
   /** A replica that runs {@link RaftAlgorithm#CORE}, with a memory budget of its own and a disk that always has room. */
   public ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings, Supplier<StateMachine> stateMachines,
       Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool, RaftClock clock, RandomGenerator random) {
     this(groupId, self, bootstrap, settings, stateMachines, false, network, journalArchive, snapshotArchive, spool, Optional.empty(), () -> true,
-        new NodeBudget(settings), Optional.empty(), new Watchdog(self.node(), settings, clock), new ReplicaChecks(), _ -> { },
-        clock, random, RaftAlgorithm.CORE);
+        new NodeBudget(settings), Optional.empty(), new Watchdog(self.node(), settings, clock), new ReplicaChecks(),
+        Quarantine.NONE, _ -> { }, clock, random, RaftAlgorithm.CORE);
   }
 
   /** The id of this replica in the journal and in the snapshot store. */

@@ -82,6 +82,9 @@ public final class ReplicaSupervisor {
   }
 
   private Behavior<Command> start(int restarts) {
+    if (replica.quarantine().holds(replica.groupId(), replica.self())) {
+      return stopped(); // Its refusals send clients to another replica at once.
+    }
     ActorRef<RaftPeer.Command> peer = context.spawn(RaftPeer.create(replica), RaftPaths.peerName(), dispatcher());
     context.watch(peer);
     return running(peer, restarts, replica.clock().nanos());

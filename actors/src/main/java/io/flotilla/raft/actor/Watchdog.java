@@ -3,6 +3,7 @@ package io.flotilla.raft.actor;
 import io.flotilla.raft.Health;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -44,7 +45,15 @@ public final class Watchdog {
 
   /** Watches another part until it is closed. The name is the subject of a sentence, such as "the disk". */
   public WatchedPart watch(WatchedPart.Kind kind, String name) {
-    WatchedPart part = new WatchedPart(kind, name, stallTimeout, () -> runningNanos, parts::remove);
+    return add(kind, name, Optional.empty());
+  }
+
+  WatchedPart watchMachineOf(String groupId) {
+    return add(WatchedPart.Kind.STATE_MACHINE, "the state machine of " + groupId, Optional.of(groupId));
+  }
+
+  private WatchedPart add(WatchedPart.Kind kind, String name, Optional<String> groupId) {
+    WatchedPart part = new WatchedPart(kind, name, groupId, stallTimeout, () -> runningNanos, parts::remove);
     parts.add(part);
     return part;
   }

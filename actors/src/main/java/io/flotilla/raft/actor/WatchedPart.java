@@ -48,6 +48,7 @@ public final class WatchedPart {
 
   private final Kind kind;
   private final String name;
+  private final Optional<String> groupId;
   private final long stallNanos;
   private final LongSupplier clock;
   private final Consumer<WatchedPart> onClose;
@@ -61,9 +62,11 @@ public final class WatchedPart {
   private long slowUntilNanos;
   private long waitedNanos;
 
-  WatchedPart(Kind kind, String name, Duration stallTimeout, LongSupplier clock, Consumer<WatchedPart> onClose) {
+  WatchedPart(Kind kind, String name, Optional<String> groupId, Duration stallTimeout, LongSupplier clock,
+      Consumer<WatchedPart> onClose) {
     this.kind = kind;
     this.name = name;
+    this.groupId = groupId;
     this.stallNanos = stallTimeout.toNanos();
     this.clock = clock;
     this.onClose = onClose;
@@ -75,6 +78,11 @@ public final class WatchedPart {
 
   public String name() {
     return name;
+  }
+
+  /** Empty for a disk. */
+  public Optional<String> groupId() {
+    return groupId;
   }
 
   /** As of the watchdog's latest tick. */

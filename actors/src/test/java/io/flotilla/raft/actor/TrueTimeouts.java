@@ -31,7 +31,7 @@ final class TrueTimeouts implements RaftAlgorithm {
     roles.remove(replica.self());
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(),
         replica.stateMachines(), replica.machineMayBlock(), replica.network(), replica.journalArchive(), replica.snapshotArchive(), replica.spool(), replica.databases(),
-        replica.hasRoom(), replica.budget(), replica.pulses(), replica.watchdog(), replica.checks(), replica.onRoleChange(),
+        replica.hasRoom(), replica.budget(), replica.pulses(), replica.watchdog(), replica.checks(), replica.quarantine(), replica.onRoleChange(),
         replica.clock(), replica.random(), this);
   }
 

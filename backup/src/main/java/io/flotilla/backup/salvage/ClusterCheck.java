@@ -66,7 +66,7 @@ final class ClusterCheck {
   private static Set<String> foldersOf(Registry registry) {
     Stream<String> ofReplicas =
         registry.groups().values().stream().flatMap(group -> group.replicas().values().stream())
-            .map(ReplicaEntry::folderId);
+            .map(ReplicaEntry::homeFolderId);
     return Stream.concat(registry.nodes().values().stream().map(NodeEntry::folderId), ofReplicas)
         .collect(Collectors.toSet());
   }

@@ -22,14 +22,14 @@ public interface ClusterHealth {
         .thenApply(all -> all.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 
-  /** Why this node's replica of the group cannot work. */
+  /** Why this node's replica of the group is stalled. */
   default Optional<NodeCondition> stallOf(String groupId) {
     return conditions().stream().filter(condition -> condition.stalls(groupId)).findFirst();
   }
 
-  /** The refusal of an operator's transfer to a stalled replica. The group would refuse writes until the transfer timed out. */
+  /** The refusal of an operator's transfer to a disabled replica. The group would refuse writes until the transfer timed out. */
   default CompletionStage<Optional<String>> obstacleToLead(String groupId, String nodeId) {
-    return conditionsOf(nodeId).thenApply(found -> found.stream().filter(condition -> condition.stalls(groupId)).findFirst()
-        .map(stall -> "%s cannot lead %s: %s".formatted(nodeId, groupId, stall.text())));
+    return conditionsOf(nodeId).thenApply(found -> found.stream().filter(condition -> condition.disables(groupId)).findFirst()
+        .map(cause -> "%s cannot lead %s: %s".formatted(nodeId, groupId, cause.text())));
   }
 }

@@ -61,14 +61,14 @@ final class EventLog {
 
   void onConditions(List<NodeCondition> next) {
     next.stream().filter(found -> !conditions.contains(found)).forEach(begun -> addCondition(Event.Kind.FAILURE, begun, begun.text()));
-    conditions.stream().filter(found -> !next.contains(found)).forEach(ended ->
-        addCondition(Event.Kind.RETURN, ended, ended.part() + (ended.isFull() ? " has room again" : " works again")));
+    conditions.stream().filter(found -> next.stream().noneMatch(found::isLike)).forEach(ended ->
+        addCondition(Event.Kind.RETURN, ended, ended.textOfEnd()));
     conditions = next;
   }
 
   private void addCondition(Event.Kind kind, NodeCondition condition, String text) {
     add(kind, self + ": " + text);
-    if (condition.kind() == NodeCondition.Kind.FULL_STORE) { // The watchdog and the disk's reserve log the other kinds.
+    if (condition.kind() == NodeCondition.Kind.FULL_STORE) { // The other kinds are logged where they are found.
       LOG.warn("{}: {}; its limit in memory is flotilla.raft.max-state-size", self, text);
     }
   }

@@ -5,11 +5,13 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.codec.Level;
+import io.flotilla.codec.Since;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
@@ -39,7 +41,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *   <li>{@link Founder} decides first whether the node founds the cluster, if its database is empty and {@code bootstrap} is on.
  *   <li>{@link IdentityKeeper} keeps the node's record, and finds out which nodes belong to the cluster.
  *   <li>{@link Registration} enters the node into the registry, at the cluster's level.
- *   <li>{@link LocalReplicas} starts and removes replicas.
+ *   <li>{@link LocalReplicas} starts, quarantines and removes replicas.
  *   <li>{@link MemberChanges} changes the members of the groups that this node leads. The planner or an operator decides them.
  * </ul>
  *
@@ -59,6 +61,17 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   /** Asks for the origin of a node's data. It shows which cluster and which data folder are at an address. */
   public record GetOrigin(ActorRef<Origin> replyTo) implements Command {}
+
+  /** Marks a replica of this node durably, and stops it. The reply follows when it has stopped. */
+  @Since(HealthProtocol.LEVEL)
+  public record QuarantineReplica(String groupId, PeerId replica, String reason, ActorRef<QuarantineOutcome> replyTo)
+      implements Command {}
+
+  /** False if the node does not have that replica. */
+  @Since(HealthProtocol.LEVEL)
+  public record QuarantineOutcome(boolean isQuarantined) {}
+
+  record Discard(String groupId) implements Command {}
 
   private enum AskOrigins implements Command { INSTANCE }
 
@@ -162,7 +175,8 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private boolean hasRegistry;
 
   private GroupManager(ActorContext<Command> context, TimerScheduler<Command> timers, Settings settings, ClusterDirectory directory,
-      NodeActors actors, GroupClient groups, DurableRecord disk, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
+      NodeActors actors, GroupClient groups, DurableRecord disk, QuarantineMarks marks, NodeGate gate, ReplicaFactory factory,
+      ActorRef<HostCommand> guardian) {
     super(context);
     context.setLoggerName(GroupManager.class);
     this.context = context;
@@ -174,7 +188,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.meta = new RegistryClient(groups);
     this.registry = new RegistryLink(context, settings, meta);
     this.identity = new IdentityKeeper(context, settings, directory, actors, disk, gate);
-    this.replicas = new LocalReplicas(context, settings.self().id(), identity, registry, factory, guardian);
+    this.replicas = new LocalReplicas(context, settings.self().id(), identity, registry, marks, gate.folder(), factory, guardian);
     this.founder = new Founder(context, settings, directory, actors, gate.folder(), identity, replicas);
     this.registration = new Registration(context, settings, new LevelClient(groups), gate.folder(), identity, registry, replicas);
     this.members = new MemberChanges(context, settings.self(), actors, registry);
@@ -189,9 +203,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param gate receives the node's cluster identity
    */
   public static Behavior<Command> create(Settings settings, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      DurableRecord disk, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
+      DurableRecord disk, QuarantineMarks marks, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      GroupManager manager = new GroupManager(context, timers, settings, directory, actors, groups, disk, gate, factory, guardian);
+      GroupManager manager = new GroupManager(context, timers, settings, directory, actors, groups, disk, marks, gate, factory, guardian);
       manager.start();
       return manager;
     }));
@@ -224,6 +238,8 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       case ChangeEnded ended -> members.onEnded(ended);
       case ReplicaStopped(var groupId) -> replicas.onStopped(groupId);
       case ReplicaFailed(var groupId, var failure) -> replicas.noteFailure(groupId, failure);
+      case QuarantineReplica request -> replicas.onQuarantine(request);
+      case Discard(var groupId) -> replicas.discard(groupId);
       case Erased(var groupId) -> replicas.onErased(groupId);
       case GetHosted(var replyTo) -> replyTo.tell(hosted());
       case Told _ -> { }

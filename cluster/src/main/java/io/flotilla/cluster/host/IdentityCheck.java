@@ -102,7 +102,7 @@ final class IdentityCheck {
   private static Set<String> foldersOf(Registry registry) {
     Set<String> folders = new HashSet<>();
     registry.nodes().values().forEach(node -> folders.add(node.folderId()));
-    registry.groups().values().forEach(group -> group.replicas().values().forEach(replica -> folders.add(replica.folderId())));
+    registry.groups().values().forEach(group -> group.replicas().values().forEach(replica -> folders.add(replica.homeFolderId())));
     folders.remove("");
     return folders;
   }
@@ -136,7 +136,7 @@ final class IdentityCheck {
 
   private boolean hasRegisteredReplicas() {
     return registry.groups().values().stream().map(group -> group.replicas().get(self.id()))
-        .anyMatch(replica -> replica != null && replica.folderId().equals(record.folderId()));
+        .anyMatch(replica -> replica != null && replica.homeFolderId().equals(record.folderId()));
   }
 
   private boolean runsAtItsAddress(NodeEntry entry) {

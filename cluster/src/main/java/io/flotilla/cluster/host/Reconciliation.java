@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,6 +34,12 @@ final class Reconciliation {
 
     /** Report that the replica was lost with the node's former data. A new replica with the same id could vote twice in one term. */
     record ReportLost(String groupId) implements Action {}
+
+    /** Tell the registry that the replica is quarantined. */
+    record ReportQuarantine(String groupId) implements Action {}
+
+    /** Quarantine the replica again, because the node has lost the mark. */
+    record Quarantine(String groupId) implements Action {}
   }
 
   private Reconciliation() {}
@@ -82,6 +89,18 @@ final class Reconciliation {
     boolean beganWithGroup = entry.number() == group.createdNumber();
     return Optional.of(new Action.Start(
         new HostedReplica(group.id(), group.generation(), entry.number(), beganWithGroup ? group.foundingVoters() : new TreeSet<>())));
+  }
+
+  /** A replica is quarantined if the node or the registry says so. {@code marked} has the groups for which the node does. */
+  static List<Action> quarantines(String self, Registry registry, Map<String, HostedReplica> hosted, Set<String> marked) {
+    List<Action> actions = new ArrayList<>();
+    hosted.forEach((groupId, held) -> {
+      boolean isMarked = marked.contains(groupId);
+      if (registry.hasReplica(groupId, held.on(self)) && registry.groups().get(groupId).isQuarantinedOn(self) != isMarked) {
+        actions.add(isMarked ? new Action.ReportQuarantine(groupId) : new Action.Quarantine(groupId));
+      }
+    });
+    return actions;
   }
 
   /** The replicas of a founder, one for each of the first groups that it belongs to. */

@@ -6,6 +6,7 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.host.QuarantineMarks;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.codec.MalformedException;
@@ -51,7 +52,7 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
-    this.health = new NodeHealth(this, watchdog, budget);
+    this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas));
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
   }
 

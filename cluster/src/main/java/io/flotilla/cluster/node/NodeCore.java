@@ -1,5 +1,6 @@
 package io.flotilla.cluster.node;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
@@ -36,6 +37,7 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
+import io.flotilla.raft.actor.Quarantine;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.Watchdog;
@@ -208,21 +210,31 @@ public final class NodeCore {
 
   private ActorRef<GroupManager.Command> startManager(GroupManager.Settings own) {
     return platform.spawn(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
-        gate, new Replicas(), platform.host()), GroupManager.NAME, SlowDispatcher.SELECTOR);
+        node.health().marks(), gate, new Replicas(), platform.host()), GroupManager.NAME, SlowDispatcher.SELECTOR);
   }
 
-  private final class Replicas implements ReplicaFactory {
+  private final class Replicas implements ReplicaFactory, Quarantine {
     @Override
     public ReplicaSpec create(String groupId, long generation, PeerId self, Membership bootstrap) {
       return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
           () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
           peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses, watchdog,
-          node.checks(), change -> roleListeners.forEach(listener -> listener.accept(groupId, change))));
+          node.checks(), this, change -> roleListeners.forEach(listener -> listener.accept(groupId, change))));
     }
 
     @Override
     public boolean lacksCode(String groupId) {
       return NodeCore.this.lacksCode(groupId);
+    }
+
+    @Override
+    public boolean holds(String groupId, PeerId replica) {
+      return node.health().marks().holds(groupId, replica);
+    }
+
+    @Override
+    public void request(String groupId, PeerId replica, String reason) {
+      Background.watch("The quarantine of a replica", node.health().quarantine(groupId, replica, reason));
     }
   }
 

@@ -9,8 +9,13 @@ import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.HealthProtocol.Conditions;
 import io.flotilla.cluster.health.HealthProtocol.GetConditions;
 import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
+import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
+import io.flotilla.cluster.host.QuarantineMarks;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Health;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RoleReason;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.ReplicaChecks;
@@ -29,17 +34,20 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** The one judgement of a node's health. It reads only memory, so it also answers while the disk hangs. Thread-safe. */
 public final class NodeHealth implements ClusterHealth {
   private static final Duration ASK_LIMIT = Duration.ofMillis(800);
+  private static final Duration QUARANTINE_LIMIT = Duration.ofSeconds(5);
 
   private final NodeContext node;
   private final Watchdog watchdog;
   private final NodeBudget budget;
+  private final QuarantineMarks marks;
   private volatile Reachability others = _ -> false;
   private volatile Optional<Long> steppedAsideNanos = Optional.empty();
 
-  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget) {
+  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget, QuarantineMarks marks) {
     this.node = node;
     this.watchdog = watchdog;
     this.budget = budget;
+    this.marks = marks;
   }
 
   public static NodeHealth of(NodeContext node) {
@@ -67,7 +75,8 @@ public final class NodeHealth implements ClusterHealth {
   @Override
   public List<NodeCondition> conditions() {
     List<NodeCondition> found = new ArrayList<>();
-    watchdog.stalledParts().forEach(part -> found.add(new NodeCondition(kindOf(part), part.name())));
+    watchdog.stalledParts().forEach(part -> found.add(new NodeCondition(kindOf(part), part.name(), part.groupId(), "")));
+    found.addAll(marks.conditions());
     if (!node.hasRoom()) {
       found.add(new NodeCondition(NodeCondition.Kind.FULL_DISK, "the disk"));
     }
@@ -97,6 +106,29 @@ public final class NodeHealth implements ClusterHealth {
     ActorRef<GetConditions> other = node.actors().service(address.get(), HealthProtocol.NAME);
     return Asks.<GetConditions, Conditions>maybeAsk(node.system(), other, GetConditions::new, ASK_LIMIT)
         .thenApply(answer -> answer.map(Conditions::conditions).orElse(List.of()));
+  }
+
+  /**
+   * Stops a replica of any node permanently, and keeps its data. It can be repeated.
+   *
+   * @param reason a clause about the replica, such as "it has lost entries"
+   * @return true once the replica is durably marked and has stopped. False if its node does not have it, does not answer
+   *     in time, or cannot be asked at the cluster's level
+   */
+  public CompletionStage<Boolean> quarantine(String groupId, PeerId replica, String reason) {
+    boolean isLocal = replica.node().equals(node.self().id());
+    Optional<String> address = isLocal ? Optional.of(node.self().address()) : node.directory().latest().addressOf(replica.node());
+    if (address.isEmpty() || (!isLocal && node.folderLevel() < HealthProtocol.LEVEL)) {
+      return completedFuture(false);
+    }
+    ActorRef<QuarantineReplica> manager = node.actors().service(address.get(), GroupManager.NAME);
+    return Asks.<QuarantineReplica, QuarantineOutcome>maybeAsk(node.system(), manager,
+            replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo), QUARANTINE_LIMIT)
+        .thenApply(answer -> answer.map(QuarantineOutcome::isQuarantined).orElse(false));
+  }
+
+  QuarantineMarks marks() {
+    return marks;
   }
 
   /** Under load, a leader steps aside before the watchdog finds its disk stalled. */

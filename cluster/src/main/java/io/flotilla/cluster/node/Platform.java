@@ -45,6 +45,16 @@ public interface Platform {
   /** Where the node stores which replicas it has. */
   DurableRecord nodeRecord();
 
+  /** Where the node stores which of its replicas are quarantined. */
+  DurableRecord quarantineRecord();
+
+  /**
+   * Makes a durable copy of all replicas, and returns its place. Blocks.
+   *
+   * @throws java.io.UncheckedIOException the copy has failed
+   */
+  String copyReplicas();
+
   /** Whether the disk has room for more data. Thread-safe. */
   boolean hasRoom();
 

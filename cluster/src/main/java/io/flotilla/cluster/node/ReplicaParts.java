@@ -5,6 +5,7 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
+import io.flotilla.raft.actor.Quarantine;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
@@ -21,4 +22,4 @@ import java.util.function.Supplier;
  */
 public record ReplicaParts(String groupId, long generation, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> machines, Function<String, Optional<String>> addresses, NodeBudget budget, Pulses pulses,
-    Watchdog watchdog, ReplicaChecks checks, Consumer<Effect.RoleChanged> onRoleChange) {}
+    Watchdog watchdog, ReplicaChecks checks, Quarantine quarantine, Consumer<Effect.RoleChanged> onRoleChange) {}

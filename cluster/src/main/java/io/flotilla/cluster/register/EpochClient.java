@@ -76,7 +76,7 @@ final class EpochClient {
     SortedMap<String, String> folders = new TreeMap<>();
     meta.replicas().forEach((node, replica) -> {
       if (meta.inForce().voters().contains(node) && !PeerId.isWitness(node)) {
-        folders.put(node, replica.folderId());
+        folders.put(node, replica.homeFolderId());
       }
     });
     return folders;

@@ -97,6 +97,16 @@ public record GroupEntry(String id, long createdNumber, String requestId, Sorted
     return new GroupEntry(id, createdNumber, requestId, foundingVoters, desired, number, inForce, false, others, departing, pinned, leaving);
   }
 
+  GroupEntry withQuarantined(String node) {
+    SortedMap<String, ReplicaEntry> marked = new TreeMap<>(replicas);
+    marked.put(node, replicas.get(node).quarantined());
+    return new GroupEntry(id, createdNumber, requestId, foundingVoters, desired, desiredNumber, inForce, settled, marked, departing, pinned, leaving);
+  }
+
+  public boolean isQuarantinedOn(String node) {
+    return replicas.containsKey(node) && replicas.get(node).isQuarantined();
+  }
+
   /** The group after its log has reached the {@code desired} membership. All other nodes may delete their replicas. */
   GroupEntry withDesiredInForce() {
     SortedSet<String> former = new TreeSet<>(departing);

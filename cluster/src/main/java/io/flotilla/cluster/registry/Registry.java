@@ -79,6 +79,11 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return groups.containsKey(groupId) && groups.get(groupId).replicas().containsKey(node);
   }
 
+  /** False for a replica that has been replaced. */
+  public boolean hasReplica(String groupId, PeerId replica) {
+    return hasReplica(groupId, replica.node()) && groups.get(groupId).peer(replica.node()).equals(replica);
+  }
+
   /** The groups that have a replica on the node, or are getting one. */
   public List<String> groupsOn(String node) {
     return groups.keySet().stream().filter(groupId -> hasReplica(groupId, node)).toList();
@@ -127,7 +132,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
       case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
           RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _,
-          RegistryCommand.AsOf _, RegistryCommand.DeleteServiceGroup _ -> Stream.empty();
+          RegistryCommand.AsOf _, RegistryCommand.DeleteServiceGroup _, RegistryCommand.ReplicaQuarantined _ -> Stream.empty();
     };
   }
 
@@ -153,6 +158,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RecoverGroups recover -> onRecoverGroups(recover);
       case RegistryCommand.MembersInForce report -> onMembersInForce(report);
       case RegistryCommand.ReplicaRemoved removed -> onReplicaRemoved(removed.id(), removed.node());
+      case RegistryCommand.ReplicaQuarantined report -> onReplicaQuarantined(report.id(), new PeerId(report.node(), report.number()));
       case RegistryCommand.ShardCommand shards -> ShardCommands.apply(this, shards);
     };
   }
@@ -378,6 +384,10 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     }
     GroupEntry group = groups.get(id);
     return group == null || !group.departing().contains(node) ? unchanged() : withGroup(group.withoutDeparting(node));
+  }
+
+  private Outcome<Registry, RegistryReply> onReplicaQuarantined(String id, PeerId replica) {
+    return hasReplica(id, replica) ? withGroup(groups.get(id).withQuarantined(replica.node())) : unchanged();
   }
 
   private List<String> unknownNodes(Collection<String> ids) {

@@ -92,7 +92,7 @@ public sealed interface RegistryCommand {
 
   record UnpinGroup(String id) implements RegistryCommand {}
 
-  /** Replaces all replicas that a node has lost with its former data. {@code folderId} is its current data folder. */
+  /** Replaces all replicas that a node has lost or quarantined. {@code folderId} is its current data folder. */
   record RepairNode(String id, String folderId) implements RegistryCommand {}
 
   /**
@@ -114,6 +114,10 @@ public sealed interface RegistryCommand {
 
   /** Reports that a node has deleted its replica of a group that it left. */
   record ReplicaRemoved(String id, String node) implements RegistryCommand {}
+
+  /** Reports that a node has quarantined its replica with this number. */
+  @Since(5)
+  record ReplicaQuarantined(String id, String node, long number) implements RegistryCommand {}
 
   /** A change of the shard map. */
   sealed interface ShardCommand extends RegistryCommand {}

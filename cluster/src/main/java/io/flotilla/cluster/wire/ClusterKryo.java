@@ -25,6 +25,7 @@ public final class ClusterKryo extends RecordModule {
         Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class,
         GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class, Chronicler.GetEvents.class,
         Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class, HealthProtocol.GetConditions.class,
-        HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class);
+        HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class,
+        GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class);
   }
 }

@@ -118,12 +118,12 @@ class RegistryAdminTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STALLED_DISK, the disk, true", "STALLED_STATE_MACHINE, the state machine of g1, true",
-      "STALLED_STATE_MACHINE, the state machine of big1, false", "STALLED_FILES_DISK, the disk, false", "FULL_DISK, the disk, false"})
-  void aTransferIsRefusedOnlyIfTheTargetsReplicaIsStalled(NodeCondition.Kind kind, String part, boolean isRefused) {
-    sick = Map.of("n2", List.of(new NodeCondition(kind, part)));
+  @CsvSource({"STALLED_DISK, , is stalled", "STALLED_STATE_MACHINE, g1, is stalled", "STALLED_STATE_MACHINE, big1, ",
+      "QUARANTINED_REPLICA, g1, is quarantined: why", "QUARANTINED_REPLICA, big1, ", "STALLED_FILES_DISK, , ", "FULL_DISK, , "})
+  void aTransferIsRefusedOnlyIfTheTargetsReplicaCannotWork(NodeCondition.Kind kind, String groupId, String refusal) {
+    sick = Map.of("n2", List.of(new NodeCondition(kind, "it", Optional.ofNullable(groupId), "why")));
     assertThat(done(admin.transferLeadership("g1", "n2")))
-        .isEqualTo(isRefused ? new AdminReply.Conflict("n2 cannot lead g1: " + part + " is stalled") : new AdminReply.Done());
+        .isEqualTo(refusal != null ? new AdminReply.Conflict("n2 cannot lead g1: it " + refusal) : new AdminReply.Done());
     assertThat(done(admin.nodes())).extracting(node -> node.conditions().size()).containsExactly(0, 1, 0);
   }
 

@@ -9,6 +9,8 @@ import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,8 @@ class GroupManagerTest {
   private final FakeMeta meta = new FakeMeta();
   private final TestProbe<HostCommand> host = meta.testKit.createTestProbe(HostCommand.class);
   private final MemoryRecord disk = new MemoryRecord();
+  private final MemoryRecord marks = new MemoryRecord();
+  private volatile boolean canCopy;
 
   @AfterEach
   void stop() {
@@ -92,6 +96,29 @@ class GroupManagerTest {
   }
 
   @Test
+  void aQuarantinedReplicaIsErasedOnlyAfterItWasCopied() {
+    ActorRef<GroupManager.Command> manager = start(founding("g1", "g2", "meta"));
+    assertThat(host.receiveSeveralMessages(3)).hasOnlyElementsOfType(HostCommand.StartReplica.class);
+    await(manager, GroupManager.Hosted::registered);
+    TestProbe<GroupManager.QuarantineOutcome> sender = meta.testKit.createTestProbe();
+    manager.tell(new GroupManager.QuarantineReplica("g2", PeerId.of("n1"), "it differs", sender.getRef()));
+    manager.tell(new GroupManager.QuarantineReplica("g1", new PeerId("n1", 7), "it differs", sender.getRef()));
+    assertThat(sender.receiveMessage().isQuarantined()).as("another replica of g1; g2 has not stopped yet").isFalse();
+    assertThat(host.receiveMessage()).isEqualTo(new HostCommand.StopReplica("g2"));
+    manager.tell(new GroupManager.ReplicaStopped("g2"));
+    assertThat(sender.receiveMessage().isQuarantined()).isTrue();
+
+    meta.apply(new RegistryCommand.RemoveGroup("g2"));
+    await(manager, hosted -> hosted.failures().get("g2").reason().contains("it differs; its data cannot be copied (no space)"));
+    meta.testKit.stop(manager);
+    assertThat(disk.decoded().replicas()).containsKey("g2");
+    assertThat(disk.decoded().leaving()).isEmpty();
+
+    canCopy = true;
+    await(start(new TreeMap<>()), hosted -> !hosted.groups().contains("g2") && hosted.failures().isEmpty());
+  }
+
+  @Test
   void theFailureOfAReplicaIsReported() {
     ActorRef<GroupManager.Command> manager = start(founding("meta"));
     await(manager, GroupManager.Hosted::registered);
@@ -133,7 +160,15 @@ class GroupManagerTest {
   private ActorRef<GroupManager.Command> start(SortedMap<String, SortedSet<String>> founding) {
     return meta.testKit.spawn(GroupManager.create(new GroupManager.Settings(meta.contact("n1"), Optional.of("http://127.0.0.1:8080"),
         "", founding, Duration.ofMillis(20), "new-folder"), meta.directory, meta.actors, meta.groups, disk,
+        new QuarantineMarks(marks, this::copy),
         new NodeGate(meta.directory, new MemoryFolder()), FakeMeta::replica, host.getRef()));
+  }
+
+  private String copy() {
+    if (!canCopy) {
+      throw new UncheckedIOException("no space", new IOException());
+    }
+    return "a copy";
   }
 
   private RegistryCommand registerHere(String folderId) {

@@ -28,6 +28,10 @@ final class RecordFolders {
     work = databaseFolder.resolve("records").resolve("work");
   }
 
+  Path snapshots() {
+    return snapshots;
+  }
+
   Path snapshot(long contentId) {
     return snapshots.resolve(Long.toString(contentId));
   }
@@ -70,7 +74,7 @@ final class RecordFolders {
     }
   }
 
-  private static void deleteTree(Path path) throws IOException {
+  static void deleteTree(Path path) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       for (Path child : list(path)) {
         deleteTree(child);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -184,6 +185,16 @@ final class RocksDatabase implements AutoCloseable {
   void sync() {
     using("write", () -> {
       rocks.syncWal();
+      return null;
+    });
+  }
+
+  /** Writes a consistent copy to a folder that does not exist yet. Its tables are hard links. */
+  void checkpoint(Path folder) {
+    using("copy", () -> {
+      try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+        checkpoint.createCheckpoint(folder.toString());
+      }
       return null;
     });
   }

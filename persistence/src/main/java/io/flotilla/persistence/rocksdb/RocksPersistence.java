@@ -35,6 +35,7 @@ public final class RocksPersistence implements Extension {
   private final RocksRecords records;
   private final SnapshotStore snapshots;
   private final DurableRecord nodeRecord;
+  private final QuarantineStore quarantine;
   private final JournalArchive journalArchive = new Archive();
   private final Serialization serialization;
 
@@ -55,6 +56,7 @@ public final class RocksPersistence implements Extension {
     snapshots = new SnapshotStore(database, reserve, writer,
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
+    quarantine = new QuarantineStore(database, writer);
     serialization = SerializationExtension.get(system);
   }
 
@@ -113,6 +115,10 @@ public final class RocksPersistence implements Extension {
 
   JournalStore journal() {
     return journal;
+  }
+
+  QuarantineStore quarantine() {
+    return quarantine;
   }
 
   FolderSpace space() {

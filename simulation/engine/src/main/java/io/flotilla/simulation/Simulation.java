@@ -9,6 +9,7 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
+import io.flotilla.raft.actor.Quarantine;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaChecks;
@@ -205,7 +206,7 @@ public final class Simulation implements AutoCloseable {
           }
         }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(),
         Optional.of(node.disk().records().databasesOf(persistenceId)), node.disk()::hasRoom, new NodeBudget(own), pulses, watchdog,
-        new ReplicaChecks(), _ -> { }, node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
+        new ReplicaChecks(), Quarantine.NONE, _ -> { }, node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
     Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));
     Acknowledgements acknowledged = new Acknowledgements(world, watch, peer, node.spawn(group, SERVICE));

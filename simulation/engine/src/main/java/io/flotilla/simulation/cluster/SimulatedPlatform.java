@@ -159,6 +159,16 @@ final class SimulatedPlatform implements Platform {
   }
 
   @Override
+  public DurableRecord quarantineRecord() {
+    return machine.disk().quarantineRecord();
+  }
+
+  @Override
+  public String copyReplicas() {
+    return machine.disk().keepCopy();
+  }
+
+  @Override
   public boolean hasRoom() {
     return machine.disk().hasRoom();
   }
@@ -183,8 +193,8 @@ final class SimulatedPlatform implements Platform {
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
         () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), false, networkOf(replica), disk::read, disk::find,
         new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
-        Optional.of(replica.pulses()), replica.watchdog(), replica.checks(), replica.onRoleChange(), machine.clock(),
-        world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
+        Optional.of(replica.pulses()), replica.watchdog(), replica.checks(), replica.quarantine(), replica.onRoleChange(),
+        machine.clock(), world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
   }
 
   private Network networkOf(ReplicaParts replica) {

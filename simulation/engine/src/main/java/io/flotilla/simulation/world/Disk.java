@@ -58,7 +58,8 @@ public final class Disk {
   private final Map<String, CompletableFuture<?>> spills = new HashMap<>();
   private final Deque<Task> tasks = new ArrayDeque<>();
   private DiskConditions conditions = DiskConditions.FAST;
-  private Optional<byte[]> nodeRecord = Optional.empty();
+  private final Map<String, byte[]> ownRecords = new TreeMap<>();
+  private final Map<String, Long> copiedJournalBytes = new TreeMap<>();
   private Optional<SimulatedFolderLevel> level = Optional.empty();
   private boolean mounted = true;
   private boolean failed;
@@ -151,15 +152,37 @@ public final class Disk {
 
   /** The node's own record. Writing it takes no time. */
   public DurableRecord nodeRecord() {
+    return ownRecord("node");
+  }
+
+  public DurableRecord quarantineRecord() {
+    return ownRecord("quarantine");
+  }
+
+  /** Stands for a copy of all replicas, but keeps only the sizes of their journals. */
+  public String keepCopy() {
+    if (!hasRoom()) {
+      throw new UncheckedIOException("no room for a copy", new IOException());
+    }
+    journals.forEach((id, journal) -> copiedJournalBytes.merge(id, journal.bytes(), Math::max));
+    return "a copy on " + name;
+  }
+
+  /** 0 if no copy has this journal. */
+  public long copiedJournalBytes(String persistenceId) {
+    return copiedJournalBytes.getOrDefault(persistenceId, 0L);
+  }
+
+  private DurableRecord ownRecord(String key) {
     return new DurableRecord() {
       @Override
       public Optional<byte[]> read() {
-        return nodeRecord;
+        return Optional.ofNullable(ownRecords.get(key));
       }
 
       @Override
       public void write(byte[] content) {
-        nodeRecord = Optional.of(content.clone());
+        ownRecords.put(key, content.clone());
       }
     };
   }
@@ -175,7 +198,7 @@ public final class Disk {
     TreeMap<String, JournalRecords> formerJournals = new TreeMap<>(journals);
     TreeMap<String, TreeMap<Long, SavedSnapshot>> formerSnapshots = new TreeMap<>(snapshots);
     TreeMap<String, DurableReplica> formerReplicas = new TreeMap<>(replicas);
-    Optional<byte[]> formerRecord = nodeRecord;
+    Map<String, byte[]> formerRecords = new TreeMap<>(ownRecords);
     Optional<SimulatedFolderLevel> formerLevel = level;
     lose();
     return () -> {
@@ -183,7 +206,7 @@ public final class Disk {
       journals.putAll(formerJournals);
       snapshots.putAll(formerSnapshots);
       replicas.putAll(formerReplicas);
-      nodeRecord = formerRecord;
+      ownRecords.putAll(formerRecords);
       level = formerLevel;
       world.event("the earlier data of %s is back", name);
     };
@@ -196,7 +219,7 @@ public final class Disk {
     snapshots.clear();
     replicas.clear();
     records.onLost();
-    nodeRecord = Optional.empty();
+    ownRecords.clear();
     level = Optional.empty();
   }
 
