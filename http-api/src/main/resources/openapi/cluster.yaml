@@ -255,6 +255,65 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/groups/{group}/check:
+    parameters:
+      - $ref: '#/components/parameters/Group'
+    post:
+      operationId: beginCheck
+      tags: [groups]
+      summary: Compare the replicas of a group
+      description: |
+        Begins a consistency check, or joins the one in progress. It continues without the client.
+        A replica that differs from a majority is quarantined.
+      security: [token: [admin]]
+      responses:
+        '202': {$ref: '#/components/responses/CheckRunning'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The check has failed, and `check` says why. Or the cluster is below level 5.
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      operationId: followCheck
+      tags: [groups]
+      summary: Wait for news of a consistency check
+      description: |
+        Any node responds after about a second, or after up to half a minute if a replica makes no progress.
+        If a later check has begun, the response is about that one.
+      security: [token: [admin]]
+      parameters:
+        - name: index
+          in: query
+          required: true
+          description: From the previous response.
+          schema: {type: integer, format: int64, minimum: 1}
+      responses:
+        '200':
+          description: The replicas were compared. `outcome` says whether they are equal.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CheckVerdict'}
+        '202': {$ref: '#/components/responses/CheckRunning'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The check has failed, and `check` says why. Or the cluster is below level 5.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/checks:
+    get:
+      operationId: listChecks
+      tags: [groups]
+      summary: Show the last consistency check of each group
+      security: [token: []]
+      responses:
+        '200':
+          description: The groups that have been checked. A difference stays until a later check finds the replicas equal.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CheckVerdicts'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/groups/{group}/members:
     parameters:
       - $ref: '#/components/parameters/Group'
@@ -489,7 +548,43 @@ components:
       description: The `number` of `GET /v1/registry`. The request is then safe to retry, and gets 409 if its subject has changed since.
       schema: {type: integer, format: int64, minimum: 0}
 
+  responses:
+    CheckRunning:
+      description: The check is in progress. Follow it at `Location`.
+      headers:
+        Location: {$ref: '#/components/headers/Location'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/CheckProgress'}
+
   schemas:
+    CheckProgress:
+      type: object
+      required: [group, index, hashedBytes]
+      properties:
+        group: {type: string}
+        index: {type: integer, format: int64, description: Where in the group's log the replicas are compared.}
+        hashedBytes:
+          type: object
+          description: By node.
+          additionalProperties: {type: integer, format: int64}
+    CheckVerdict:
+      type: object
+      required: [group, outcome, index, minority, text, time]
+      properties:
+        group: {type: string}
+        outcome: {type: string, description: '`equal`, `different`, or `failed` if not all replicas could be compared.'}
+        index: {type: integer, format: int64, description: Where in the group's log the replicas were compared; 0 if they were not.}
+        minority: {type: array, items: {type: string}, description: The nodes that differ from a majority. Empty if no majority agrees.}
+        text: {type: string}
+        time: {type: string, format: date-time, description: When a node last reached a verdict.}
+    CheckVerdicts:
+      type: object
+      required: [checks]
+      properties:
+        checks:
+          type: array
+          items: {$ref: '#/components/schemas/CheckVerdict'}
     Registry:
       type: object
       required: [number, groups, removing]

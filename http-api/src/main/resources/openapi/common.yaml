@@ -121,6 +121,7 @@ components:
         missing:
           type: string
           description: With 404, `route` if the node has no such path, or `table` if the table is unknown or being dropped. With 403, `permission` if the user lacks one.
+        check: {$ref: '#/components/schemas/CheckVerdict', description: With 409 of a consistency check that has failed.}
         latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}
         oldest: {type: integer, format: int64, description: With 410 of a watch. The history's first revision.}
         reasons:

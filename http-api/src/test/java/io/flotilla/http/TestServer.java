@@ -198,6 +198,7 @@ final class TestServer implements AutoCloseable {
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(system, directory, actors), http.bodies()).routes(),
+        FakeChecks.routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
         new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
         new OperationsRoutes(cluster, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),

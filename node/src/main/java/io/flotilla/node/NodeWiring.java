@@ -5,6 +5,8 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.check.CheckService;
+import io.flotilla.cluster.check.ConsistencyChecks;
+import io.flotilla.cluster.check.LastChecksClient;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.host.GroupManager;
@@ -19,6 +21,7 @@ import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.access.Credentials;
+import io.flotilla.http.cluster.CheckRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.HistoryRoutes;
@@ -179,12 +182,14 @@ final class NodeWiring {
   private List<Route> allRoutes(Samples samples) {
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
     SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
+    ConsistencyChecks checks = new ConsistencyChecks(core.context());
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
+        new CheckRoutes(checks::begin, checks::progress, new LastChecksClient(core.context().groups())::read).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),
