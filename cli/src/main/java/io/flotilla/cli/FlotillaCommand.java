@@ -2,6 +2,7 @@ package io.flotilla.cli;
 
 import io.flotilla.cli.admin.AccessCommand;
 import io.flotilla.cli.admin.BalanceCommand;
+import io.flotilla.cli.admin.CheckReplicasCommand;
 import io.flotilla.cli.admin.GroupsCommand;
 import io.flotilla.cli.admin.MovesCommand;
 import io.flotilla.cli.admin.NodesCommand;
@@ -53,8 +54,8 @@ final class FlotillaCommand {
   private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class,
       UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
-      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, EtcdCommands.class,
-      TablesCommand.class,
+      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, CheckReplicasCommand.class, ZkCommand.class,
+      EtcdCommands.class, TablesCommand.class,
       TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, SimulateCommand.class,
       CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");

@@ -34,10 +34,11 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
-    footer = {"", "Exit status: 0 all nodes are running, 1 some are down, stalled or full, 2 wrong usage."})
+    footer = {"", "Exit status: 0 all nodes are running, 1 some are down, stalled or full, or a replica differs or is quarantined, 2 wrong usage."})
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
   private static final Endpoints.Request BACKUP = Endpoints.Request.get("/v1/backup/state");
+  private static final Endpoints.Request CHECKS = Endpoints.Request.get("/v1/checks");
   private static final Endpoints.Request LINKS = Endpoints.Request.get("/v1/cluster/links");
   private static final Duration DETAIL_LIMIT = Duration.ofSeconds(2);
 
@@ -98,13 +99,14 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** The fields {@code backup} and {@code links} are missing if the node cannot say, as with an older version. */
+  /** The fields {@code backup}, {@code checks} and {@code links} are missing if the node cannot say, as with an older version. */
   private static JsonNode describe(Endpoints nodes) throws IOException {
     ObjectNode cluster = (ObjectNode) Endpoints.ok(nodes.send(CLUSTER));
     boolean hasMeta = cluster.path("groups").valueStream()
         .anyMatch(group -> group.path("id").asText().equals("meta") && group.hasNonNull("leader"));
     if (hasMeta) {
       maybeAsk(nodes, BACKUP).ifPresent(backup -> cluster.set("backup", backup));
+      maybeAsk(nodes, CHECKS).map(last -> last.get("checks")).ifPresent(checks -> cluster.set("checks", checks));
     }
     maybeAsk(nodes, LINKS).ifPresent(survey -> cluster.set("links", survey.path("pairs")));
     return cluster;
@@ -140,7 +142,7 @@ public final class StatusCommand implements Callable<Integer> {
         printGroups(cluster);
       }
     }
-    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) && !health.hasSickNode() ? 0 : 1;
+    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) && health.isGood() ? 0 : 1;
   }
 
   private void printGroups(Optional<JsonNode> groups) {
@@ -172,6 +174,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
     all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
     groups.map(found -> found.get("backup")).ifPresent(backup -> all.set("backup", backup));
+    groups.map(found -> found.get("checks")).ifPresent(checks -> all.set("checks", checks));
     groups.map(found -> found.get("links")).ifPresent(links -> all.set("links", links));
     return all;
   }
