@@ -58,7 +58,7 @@ class SoakTest {
     skipIfRefused();
     assertThat(soak.exitValue()).as(Files.readString(output)).isZero();
     assertThat(report.resolve("report.html")).content().contains("soak has passed", "power cut of all hosts", "frozen disk of",
-        "blocked log of", "<svg");
+        "blocked log of", "the replicas of each group are equal", "<svg");
     assertThat(work).isEmptyDirectory();
   }
 

@@ -4,6 +4,7 @@ import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.soak.check.Finding;
 import io.flotilla.soak.check.History;
 import io.flotilla.soak.check.Leaks;
+import io.flotilla.soak.check.LoggedChecks;
 import io.flotilla.soak.check.Rule;
 import io.flotilla.soak.fault.Round;
 import io.flotilla.soak.fault.Schedule;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 /** One run: a cluster of release 1.2.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
 final class Soak {
   private static final String COMPLETION = "The run reaches its end, and all data is readable then";
+  private static final String EQUAL_REPLICAS = "At the end, the replicas of each group are equal";
   /** For this long after the measurement's full garbage collection, the nodes delay elections. That would hide the reads of a deposed leader. */
   private static final Duration CALM = Duration.ofSeconds(10);
 
@@ -92,6 +94,7 @@ final class Soak {
     announce("checking the histories");
     List<Finding> findings = new ArrayList<>(load.histories().values().stream().map(History::finding).toList());
     rules().map(Rule::finding).forEach(findings::add);
+    findings.add(LoggedChecks.check(nodeLogs()));
     findings.addAll(lateFindings);
     return new Run(method, findings, rounds.episodes(), attempts(), usage);
   }
@@ -150,8 +153,22 @@ final class Soak {
     for (Resource resource : Resource.values()) {
       lateFindings.add(Leaks.check(resource, comparable));
     }
+    announce("comparing the replicas");
+    lateFindings.add(compareReplicas());
     announce("restoring the last backup into a new cluster");
     lateFindings.add(Restoration.check(cluster, operator, credentials, load));
+  }
+
+  private Finding compareReplicas() throws InterruptedException {
+    try {
+      return Finding.passed(EQUAL_REPLICAS, operator.checkReplicas().lines().count() + " groups");
+    } catch (TimeoutException failure) {
+      return Finding.failed(EQUAL_REPLICAS, failure.getMessage());
+    }
+  }
+
+  private List<Path> nodeLogs() {
+    return cluster.hosts().stream().map(host -> setup.logs().resolve(host.name() + ".log")).filter(Files::exists).toList();
   }
 
   private Stream<Rule> rules() {

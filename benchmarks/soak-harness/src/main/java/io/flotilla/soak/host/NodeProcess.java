@@ -66,6 +66,9 @@ public final class NodeProcess {
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.entrance()));
     builder.environment().putAll(clock.environment());
     builder.environment().putAll(settings);
+    if (archive.equals(setup.current())) { // The former release lacks this setting. With it, checks run during the faults.
+      builder.environment().put("FLOTILLA_CLUSTER_CHECK_INTERVAL", "20s");
+    }
     builder.environment().putAll(Map.of(
         "SOAK_ADDRESS", network.address(),
         "SOAK_CERTIFICATES", certificates.folder().toString(),

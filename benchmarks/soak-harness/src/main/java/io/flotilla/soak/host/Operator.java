@@ -74,6 +74,11 @@ public final class Operator {
     run("backup", "create", repository + "/", "--with-secrets");
   }
 
+  /** Compares the replicas of all groups, and returns a line for each group. */
+  public String checkReplicas() throws InterruptedException, TimeoutException {
+    return run("check").strip();
+  }
+
   /** Reads all backups of the run. */
   public void verifyBackups() throws IOException, InterruptedException {
     command(Time.nowNanos() + LIMIT.toNanos(), List.of("backup", "verify", repository.toString()));
