@@ -18,7 +18,7 @@ import { badge, card, facts, note, swatch } from './widgets.js';
  * @property {?string} http
  * @property {string[]} groups
  * @property {string[]} neededBy
- * @property {{ kind: string, text: string }[]} [conditions] the worst one first
+ * @property {{ kind: string, text: string, group?: string }[]} [conditions] the worst one first
  * @property {string} colour
  * @property {import('./samples.js').Load} load
  * @property {{ version?: string, uptimeMillis?: number }} [program]
@@ -35,6 +35,10 @@ export const conditionsOf = node => node.conditions ?? [];
 /** @type {(node: ClusterNode, groupId: string) => boolean} */
 export const stallsReplica = (node, groupId) => conditionsOf(node).some(({ kind, text }) =>
   kind === 'stalled_disk' || (kind === 'stalled_state_machine' && text.includes(` of ${groupId} `)));
+
+/** @type {(node: ClusterNode, groupId: string) => boolean} */
+export const quarantinesReplica = (node, groupId) =>
+  conditionsOf(node).some(({ kind, group }) => kind === 'quarantined_replica' && group === groupId);
 
 /** @type {(nodes: ClusterNode[]) => [string, ClusterNode[]][]} */
 export const byZone = nodes => [...Map.groupBy(nodes, node => node.zone)].sort(([a], [b]) => byNumber(a, b));
@@ -81,7 +85,7 @@ function nodeCard(node, groups, session, isAlone) {
     (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
 }
 
-/** A condition's kind begins with "stalled" or "full". */
+/** A condition's kind begins with "stalled", "quarantined" or "full". */
 function stateBadge(node) {
   if (!isUp(node)) return badge('failure', 'unreachable');
   const [worst] = conditionsOf(node);

@@ -2,6 +2,7 @@
 
 import { get } from './api.js';
 import { charts } from './charts.js';
+import { withChecks } from './checks.js';
 import { colourAt } from './colours.js';
 import { html } from './dom.js';
 import { count, rounded, sortedById } from './format.js';
@@ -22,11 +23,12 @@ export function overview({ session, refresh }) {
   const readBackup = optionalReader('backup/state');
   const readHistory = optionalReader('cluster/history');
   const readUpgrade = optionalReader('cluster/upgrade');
+  const readChecks = optionalReader('checks');
   const chartsOf = charts(refresh);
   let groups = [];
   return async () => {
-    const [cluster, samples, placement, backup, history] =
-      await Promise.all([get('cluster'), readSamples(), readPlacement(), readBackup(), readHistory()]);
+    const [cluster, samples, placement, backup, history, last] =
+      await Promise.all([get('cluster'), readSamples(), readPlacement(), readBackup(), readHistory(), readChecks()]);
     const programs = [...history?.nodes ?? [], ...history?.complete === false && (await readUpgrade())?.nodes || []];
     const nodes = sortedById(cluster.nodes).map((node, i) => ({
       ...node,
@@ -35,7 +37,7 @@ export function overview({ session, refresh }) {
       program: programs.find(each => each.id === node.id),
       placement: placement?.nodes.find(each => each.id === node.id),
     }));
-    groups = withHealth(sortedById(cluster.groups), groups, nodes);
+    groups = withChecks(withHealth(sortedById(cluster.groups), groups, nodes), last?.checks);
     return [html.div({ role: 'status' }, verdict(nodes, groups)), groups.length > 0 && [
       summary(nodes, groups, backup), nodeCards(nodes, groups, session),
       html.div({ class: 'columns level replicas-and-changes' },
@@ -44,7 +46,7 @@ export function overview({ session, refresh }) {
   };
 }
 
-/** Only the leader of meta knows drains and backups. The overview does not wait long for it, and works without it. */
+/** Only the leader of meta knows drains, backups and checks. The overview does not wait long for it, and works without it. */
 function optionalReader(path) {
   let latest;
   let reading;

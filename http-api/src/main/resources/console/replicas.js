@@ -1,12 +1,13 @@
 // The grid of groups and nodes, with a mark for each replica.
 
 import { send } from './api.js';
+import { checkMark, checkNote } from './checks.js';
 import { button, choice } from './controls.js';
 import { ask, inform } from './dialog.js';
 import { classes, html } from './dom.js';
 import { byNumber, bytes, count } from './format.js';
 import { icon } from './icons.js';
-import { byZone, hasZones, isUp, stallsReplica, zoneName } from './nodes.js';
+import { byZone, hasZones, isUp, quarantinesReplica, stallsReplica, zoneName } from './nodes.js';
 import { mayOperate } from './rights.js';
 import { FAILOVER, isWitness } from './survival.js';
 import { badge, card, legend, marked, note, numeric, table } from './widgets.js';
@@ -14,7 +15,7 @@ import { badge, card, legend, marked, note, numeric, table } from './widgets.js'
 /**
  * @typedef {{ node: string, health: keyof MARKS, text: string, isUpToDate: boolean, replica?: object }} Member
  * @typedef {{ id: string, leader: ?string, term: number, committed?: number, members: Member[],
- *   voters: string[], failover?: keyof FAILOVER }} Group
+ *   voters: string[], failover?: keyof FAILOVER, check?: import('./checks.js').Check }} Group
  */
 
 const MARKS = {
@@ -26,6 +27,7 @@ const MARKS = {
   lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
   unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
   stalled: { tone: 'failure', picture: 'alert', name: 'stalled' },
+  quarantined: { tone: 'failure', picture: 'stop', name: 'quarantined' },
   dead: { tone: 'failure', picture: 'cross', name: 'unreachable' },
 };
 const UP_TO_DATE = ['leader', 'follower', 'learner', 'witness'];
@@ -49,13 +51,16 @@ export function withHealth(groups, previous, nodes) {
     const members = [...group.voters, ...group.learners].sort(byNumber).map(node => {
       const replica = group.replicas.find(each => each.node === node);
       const due = isWitness(node) ? earlier : Math.max(earlier, committed - MAX_NORMAL_LAG);
-      const isStalled = nodesById.has(node) && stallsReplica(nodesById.get(node), group.id);
-      const [health, text = MARKS[health].name] = isStalled ? ['stalled'] : healthOf(replica, group, committed, due);
+      const sickness = nodesById.has(node) && sicknessOf(nodesById.get(node), group.id);
+      const [health, text = MARKS[health].name] = sickness ? [sickness] : healthOf(replica, group, committed, due);
       return { node, replica, health, text, isUpToDate: UP_TO_DATE.includes(health) };
     });
     return { ...group, committed, members };
   });
 }
+
+const sicknessOf = (node, groupId) =>
+  quarantinesReplica(node, groupId) ? 'quarantined' : stallsReplica(node, groupId) && 'stalled';
 
 function healthOf(replica, group, committed, due) {
   if (!replica) return ['dead'];
@@ -90,7 +95,8 @@ const zoneRow = zones => html.tr(html.td(), zones.map(([zone, members]) =>
 const nodeRow = columns => html.tr(html.th({ class: 'group' }, 'Group'),
   columns.map(({ node, edge }) =>
     html.th({ class: classes('node-id', edge, !isUp(node) && 'failure'), scope: 'col' }, html.span(node.id))),
-  html.th({ class: 'number first-of-zone' }, 'Term'), html.th({ class: 'number' }, 'Committed'));
+  html.th({ class: 'number first-of-zone' }, 'Term'), html.th({ class: 'number' }, 'Committed'),
+  html.th({ class: 'number' }, 'Check'));
 
 function groupRow(group, columns, session) {
   const cell = ({ node, edge }) => {
@@ -106,7 +112,8 @@ function groupRow(group, columns, session) {
     html.th({ class: 'group', scope: 'row' }, open, !group.leader && html.small({ class: 'failure' }, 'no leader'),
       group.failover && html.small({ class: FAILOVER[group.failover].tone }, `failover ${group.failover}`)),
     columns.map(cell), html.td({ class: 'number first-of-zone' }, isKnown ? count(group.term) : '–'),
-    html.td({ class: 'number' }, isKnown ? count(group.committed) : '–'));
+    html.td({ class: 'number' }, isKnown ? count(group.committed) : '–'),
+    html.td({ class: 'number' }, checkMark(group.check)));
 }
 
 const mark = (health, text) =>
@@ -125,8 +132,8 @@ function showGroup(group, session) {
     ...[replica?.memoryBytes, replica?.diskBytes].map(size => sizeOn(node, size))];
   const figures = ['Term', 'Committed', 'Applied', 'Snapshot', 'Memory', 'Disk'];
   const details = [table(['Node', 'State', ...figures.map(numeric)], group.members.map(row)),
-    group.failover && failoverNote(group.failover)];
-  const successors = group.members.filter(({ health }) => !['leader', 'dead', 'stalled'].includes(health))
+    group.failover && failoverNote(group.failover), group.check && checkNote(group.check)];
+  const successors = group.members.filter(({ health }) => !['leader', 'dead', 'stalled', 'quarantined'].includes(health))
     .map(member => member.node).filter(node => group.voters.includes(node) && !isWitness(node));
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
   if (!mayTransfer) return inform(`Group ${group.id}`, details);

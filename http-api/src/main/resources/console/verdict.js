@@ -1,5 +1,6 @@
 // The headline of the overview: what is wrong, and whether another node may fail.
 
+import { differs } from './checks.js';
 import { html } from './dom.js';
 import { someIds } from './format.js';
 import { conditionsOf, isUp } from './nodes.js';
@@ -36,9 +37,9 @@ function howToRecover(nodes, groups) {
     html.p('Never run it on both halves of a partitioned cluster. That would cause a split brain.')];
 }
 
-/** Only the worst condition of each node, because a stalled disk can stall many state machines. */
+/** Only the worst condition of each node, because a stalled disk can stall many state machines. The node's card has its details. */
 function sicknesses(nodes) {
-  const sick = Map.groupBy(nodes.filter(node => conditionsOf(node).length > 0), node => node.conditions[0].text);
+  const sick = Map.groupBy(nodes.filter(node => conditionsOf(node).length > 0), node => node.conditions[0].text.split(':')[0]);
   return [...sick].map(([text, alike]) => `${someIds(idsOf(alike))}: ${text}`);
 }
 
@@ -49,7 +50,10 @@ function judge(nodes, groups) {
   }
   const dead = idsOf(nodes.filter(node => !isUp(node)));
   const deaths = dead.length > 0 ? [`${someIds(dead)} ${dead.length === 1 ? 'is' : 'are'} unreachable`] : [];
-  const faults = [...deaths, ...sicknesses(nodes)];
+  const differing = idsOf(groups.filter(differs));
+  const differences = differing.length > 0 ? [`The replicas of ${someIds(differing)} differ`] : [];
+  const faults = [...differences, ...deaths, ...sicknesses(nodes)];
+  const tone = differing.length > 0 ? 'failure' : 'warning';
   const leaderless = idsOf(groups.filter(group => !group.leader));
   if (leaderless.length > 0) {
     return ['failure', ...faults, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
@@ -62,8 +66,8 @@ function judge(nodes, groups) {
   if (needed.length > 0) {
     const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
     const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose quorum`;
-    return ['warning', ...faults, advice];
+    return [tone, ...faults, advice];
   }
-  if (faults.length > 0) return ['warning', ...faults, 'Each group keeps its quorum even if one more node fails'];
+  if (faults.length > 0) return [tone, ...faults, 'Each group keeps its quorum even if one more node fails'];
   return ['good', 'You can lose any one node', 'All nodes are up, and each group has a leader'];
 }

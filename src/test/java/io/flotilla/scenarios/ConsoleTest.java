@@ -164,6 +164,24 @@ class ConsoleTest {
 
   @Test
   @Order(0)
+  void aDifferenceIsTheHeadlineAndItsReplicaIsMarked() throws IOException {
+    String check = "{ group: 'g1', outcome: 'different', time: '2030-01-02T12:00:00Z', text: 'n2 differs from n1, n3' }";
+    try {
+      pretend("ids: ['n1', 'n2', 'n3'], quarantined: ['n2'], checks: [%s]".formatted(check), "The replicas of g1 differ");
+      assertThat(browser.text()).contains("n2: the replica of g1 is quarantined.", "g1 leader quarantined follower 1 90 different",
+          "meta leader follower follower 1 90 none", "flotilla nodes repair n2");
+      browser.check("quarantined");
+      browser.press("g1");
+      assertThat(browser.textOf("dialog")).contains("Jan 2030", "n2 differs from n1, n3.");
+      assertThat(browser.textOf("dialog option")).isEqualTo("n3");
+      browser.check("quarantined-group");
+    } finally {
+      browser.driver.navigate().refresh();
+    }
+  }
+
+  @Test
+  @Order(0)
   void aWitnessNeitherLeadsNorHoldsData() throws IOException {
     String ids = "ids: ['n1', 'n2', 'n3.witness'], ";
     try {
