@@ -28,10 +28,24 @@ groups:
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.instance }} has reported {{ $labels.condition }} within five minutes. See 'flotilla status'." }
       - alert: FlotillaNodeMustNotStop
-        expr: max by (node) (flotilla_node_needed) > 0 and on () flotilla_node_condition{condition=~"stalled_disk|stalled_state_machine"} > 0
+        expr: max by (node) (flotilla_node_needed) > 0 and on () flotilla_node_condition{condition=~"stalled_disk|stalled_state_machine|quarantined_replica"} > 0
         for: 30s
         labels: { severity: critical }
-        annotations: { summary: "Do not stop {{ $labels.node }}: a node is stalled, and {{ $value }} groups would lose their majority." }
+        annotations: { summary: "Do not stop {{ $labels.node }}: a replica is stalled or quarantined, and {{ $value }} groups would lose their majority." }
+      - alert: FlotillaReplicasDiffer
+        expr: count by (group) (flotilla_check_last_timestamp_seconds{outcome="different"})
+        labels: { severity: critical }
+        annotations: { summary: "The replicas of {{ $labels.group }} have different data. See 'flotilla status'." }
+      - alert: FlotillaReplicaIsQuarantined
+        expr: flotilla_node_condition{condition="quarantined_replica"} > 0
+        labels: { severity: critical }
+        annotations: { summary: "{{ $labels.instance }} has stopped a replica that differs, and keeps its data. See 'flotilla status'." }
+      - alert: FlotillaChecksKeepFailing
+        # A check that has failed is repeated every hour.
+        expr: count by (group) (flotilla_check_last_timestamp_seconds{outcome="failed"})
+        for: 3h
+        labels: { severity: warning }
+        annotations: { summary: "The replicas of {{ $labels.group }} could not be compared for three hours. 'flotilla status' says why." }
       - alert: FlotillaNodeIsFull
         expr: flotilla_node_condition{condition=~"full.*"} > 0
         for: 1m

@@ -7,6 +7,7 @@ import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.check.CheckService;
 import io.flotilla.cluster.check.ConsistencyChecks;
 import io.flotilla.cluster.check.LastChecksClient;
+import io.flotilla.cluster.check.RecentChecks;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.host.GroupManager;
@@ -33,6 +34,7 @@ import io.flotilla.http.cluster.SpaceRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
+import io.flotilla.metrics.CheckGauges;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.HealthMetrics;
 import io.flotilla.metrics.LinkGauge;
@@ -96,7 +98,8 @@ final class NodeWiring {
     add(access.started());
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
     reportHealth(node);
-    core.add(new CheckService(node, settings.config(), BuildInfo.version()));
+    add(new ServiceFrontend.Started(List.of(new CheckService(node, settings.config(), BuildInfo.version())), checkRoutes(node),
+        new CheckGauges(metrics, new RecentChecks(node))));
     Chronicler.start(core, BuildInfo.version());
     core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
@@ -130,6 +133,11 @@ final class NodeWiring {
       slow.onSynced(nanos, System.nanoTime())
           .ifPresent(line -> LoggerFactory.getLogger(SlowSyncs.class).info("{}: {}", node.self().id(), line));
     });
+  }
+
+  private static List<Route> checkRoutes(NodeContext node) {
+    ConsistencyChecks checks = new ConsistencyChecks(node);
+    return new CheckRoutes(checks::begin, checks::progress, new LastChecksClient(node.groups())::read).routes();
   }
 
   private NodeLinks openLinks(Contact self, LinkSettings settings) {
@@ -182,14 +190,12 @@ final class NodeWiring {
   private List<Route> allRoutes(Samples samples) {
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
     SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
-    ConsistencyChecks checks = new ConsistencyChecks(core.context());
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
-        new CheckRoutes(checks::begin, checks::progress, new LastChecksClient(core.context().groups())::read).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),

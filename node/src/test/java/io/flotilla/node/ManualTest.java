@@ -83,7 +83,7 @@ class ManualTest {
     }
   }
 
-  /** Some metrics exist only with TLS, or after a move or a job with a failed task. */
+  /** Some metrics exist only with TLS, or after a move, a check or a job with a failed task. */
   private void compareMetrics() throws IOException {
     List<String> documented = rowsOf("metrics.md", METRIC_ROW)
         .map(row -> "%s %s %s".formatted(row.group(1), row.group(2), namesIn(row.group(3), Pattern.compile("`(\\w+)`")))).toList();
@@ -135,6 +135,7 @@ class ManualTest {
             http.port = %d
             remoting { port = %3$d, tls { certificate = "%4$s", key = "%5$s", ca = "%6$s" } }
             cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 2, balance = off }
+            cluster.check-interval = 5 s
             zookeeper.port = %7$d
             etcd.port = %9$d
             files { enabled = on, s3.port = %8$d }
