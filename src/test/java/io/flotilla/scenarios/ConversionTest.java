@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -50,6 +51,9 @@ class ConversionTest {
       cluster.kill(List.of("n2", "n3"));
       cluster.up(3);
       assertThat(items(cluster)).containsAll(recorded.required("items")).hasSize(recorded.required("items").size() + 1);
+
+      cluster.complete("n1", "POST", "/v1/cluster/upgrade", "");
+      EqualReplicas.assertAt(cluster.url("n1").toString());
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.codec.Level;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import io.flotilla.scenarios.cluster.Release;
@@ -98,6 +99,7 @@ class RollingUpgradeTest {
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
+    EqualReplicas.assertAt(n2.url());
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
       node.stop();
       startNewProgram(node);
@@ -106,6 +108,7 @@ class RollingUpgradeTest {
       client.verify();
     }
     Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
+    EqualReplicas.assertAt(n1.url());
     assertThatTheOldProgramIsRefused(n3);
   }
 

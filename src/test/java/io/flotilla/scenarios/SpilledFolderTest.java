@@ -7,6 +7,7 @@ import io.flotilla.backup.BackupReader;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
@@ -66,6 +67,7 @@ class SpilledFolderTest {
     run("backup", "restore", "rescued.gz", "--endpoint", node.url());
     run("backup", "create", "again.gz", "--endpoint", node.url());
     assertThat(valuesOf("again.gz")).isEqualTo(written);
+    EqualReplicas.assertAt(node.url());
     node.kill();
 
     node.start("damaged", config());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
@@ -70,6 +71,7 @@ class LargeClusterTest {
       Await.until(node.id() + " has one snapshot and one database for each group", () ->
           countFolders(node, "snapshots") == 2 && countFolders(node, "work") == 2);
     }
+    EqualReplicas.assertAt(n1.url());
   }
 
   private void killDuringWrites(NodeProcess victim, NodeProcess asked) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import io.flotilla.scenarios.cluster.Release;
@@ -77,6 +78,7 @@ class OneLargeNodeTest {
     appendToAllAtOnce(HEAP_MIB);
     node.expect("POST", "/v1/batch", batch("{\"op\":\"delete\",\"key\":\"%s\"}"));
     assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
+    EqualReplicas.assertAt(node.url());
   }
 
   /** The commands are tiny, but each brings a whole value into memory. */
