@@ -1,9 +1,7 @@
 package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
-import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.store.EtcdQuery.GetMembers;
 import io.flotilla.etcd.store.EtcdReply.Members;
 import io.flotilla.etcd.wire.ClusterMessages;
@@ -42,6 +40,8 @@ final class ClusterCalls {
       EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "a client cannot raise an alarm");
   private static final EtcdError STILL_FULL = EtcdError.ofFlotilla(Code.FAILED_PRECONDITION,
       "the member's disk or store is still full; the alarm ends by itself once there is room");
+  private static final EtcdError STILL_CORRUPT = EtcdError.ofFlotilla(Code.FAILED_PRECONDITION,
+      "the alarm ends by itself once the replica is repaired and a check has passed; see: flotilla status");
 
   private final GatewayContext context;
   private final NodeContext node;
@@ -72,46 +72,45 @@ final class ClusterCalls {
 
   CompletionStage<Body> status(Call call) {
     Access.Rights _ = context.rightsOf(call);
+    return context.self.adopt(context.alarms.own()).thenCompose(own -> statusWith(own.types()));
+  }
+
+  private CompletionStage<Body> statusWith(List<AlarmType> alarms) {
     return context.pages.state(Kind.STALE_QUERY).thenCombine(context.leadership.refresh(context.self), (state, replica) -> {
       long leader = replica.flatMap(ReplicaStatus::leaderId).map(peer -> Replicas.memberIdOf(peer.node())).orElse(0L);
       long sizeBytes = Math.max(1, state.usage().storedBytes()); // etcdctl 3.6 divides by it.
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
           replica.map(ReplicaStatus::commitIndex).orElse(0L), replica.map(ReplicaStatus::term).orElse(0L),
           replica.map(ReplicaStatus::lastApplied).orElse(0L),
-          errors(leader != 0), sizeBytes, sizeBytes + node.roomBytes()));
+          errors(leader != 0, alarms), sizeBytes, sizeBytes + node.roomBytes()));
     });
   }
 
-  private List<String> errors(boolean hasLeader) {
+  private List<String> errors(boolean hasLeader, List<AlarmType> alarms) {
     List<String> errors = new ArrayList<>();
     if (!hasLeader) {
       errors.add(EtcdError.NO_LEADER.message());
     }
-    if (context.replicas.isOwnFull()) {
-      errors.add("memberID:" + Replicas.memberIdOf(node.self().id()) + " alarm:NOSPACE "); // etcd's text ends with a space.
+    for (AlarmType alarm : alarms) {
+      errors.add("memberID:" + Replicas.memberIdOf(node.self().id()) + " alarm:" + alarm + " "); // etcd's text ends with a space.
     }
     context.replicas.ownStall().ifPresent(stall -> errors.add(stall.message()));
     return errors;
   }
 
-  /** An alarm is not stored, but lasts as long as its cause. So it can be neither raised nor disarmed. */
+  /** An alarm lasts as long as its cause, so it can be neither raised nor disarmed. */
   CompletionStage<Body> alarm(Call call, AlarmRequest request) {
     CANNOT_RAISE.unless(request.action() == AlarmAction.GET || request.action() == AlarmAction.DEACTIVATE);
     Access.Rights _ = context.rightsOf(call);
-    return alarms().thenCombine(header(), (alarms, header) -> {
+    return context.self.adopt(context.alarms.ofAll()).thenCombine(header(), (alarms, header) -> {
       if (request.action() == AlarmAction.DEACTIVATE) {
-        STILL_FULL.unless(!alarms.contains(new AlarmMember(request.memberId(), request.alarm())));
+        EtcdError refusal = request.alarm() == AlarmType.CORRUPT ? STILL_CORRUPT : STILL_FULL;
+        refusal.unless(!alarms.contains(new AlarmMember(request.memberId(), request.alarm())));
         return Body.of(new AlarmResponse(header, List.of()));
       }
       return Body.of(new AlarmResponse(header,
           alarms.stream().filter(found -> request.alarm() == AlarmType.NONE || request.alarm() == found.alarm()).toList()));
     });
-  }
-
-  private CompletionStage<List<AlarmMember>> alarms() {
-    return context.self.adopt(NodeHealth.of(node).survey(context.replicas.members())).thenApply(conditions ->
-        conditions.keySet().stream().filter(id -> conditions.get(id).stream().anyMatch(NodeCondition::isFull)).sorted()
-            .map(id -> new AlarmMember(Replicas.memberIdOf(id), AlarmType.NOSPACE)).toList());
   }
 
   CompletionStage<Body> authenticate(AuthenticateRequest request) {

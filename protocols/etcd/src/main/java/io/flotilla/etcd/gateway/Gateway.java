@@ -64,6 +64,7 @@ public final class Gateway {
   private final GatewayEvents events;
   private final EtcdGroup group;
   private final Leadership leadership;
+  private final Alarms alarms;
   private final Health health;
   private final FairBudget answers;
   private final WatcherCount watchers;
@@ -79,7 +80,8 @@ public final class Gateway {
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
     Replicas replicas = new Replicas(node);
     leadership = new Leadership(replicas, events);
-    health = new Health(group, replicas, leadership);
+    alarms = new Alarms(replicas);
+    health = new Health(group, replicas, leadership, alarms);
     answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), node.time()::nanos);
     watchers = new WatcherCount(settings.maxWatchers());
     self = new Self(node.spawnOnLoops(behavior(node, settings, spoolFolder), "etcd-gateway"), node.time(), events);
@@ -88,7 +90,7 @@ public final class Gateway {
   private Behavior<GatewayMessage> behavior(NodeContext node, GatewaySettings settings, Path spoolFolder) {
     return Behaviors.setup(actor -> {
       Self own = new Self(actor.getSelf(), node.time(), events);
-      return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, leadership, own), watchers, spoolFolder);
+      return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, leadership, alarms, own), watchers, spoolFolder);
     });
   }
 

@@ -23,6 +23,7 @@ final class GatewayContext {
   final EtcdGroup group;
   final Replicas replicas;
   final Leadership leadership;
+  final Alarms alarms;
   final Self self;
   final FairBudget answers;
   final Pacer pacer;
@@ -38,13 +39,14 @@ final class GatewayContext {
   private boolean isStopping;
 
   GatewayContext(NodeContext node, GatewaySettings settings, Access access, EtcdGroup group, FairBudget answers,
-      Leadership leadership, Self self) {
+      Leadership leadership, Alarms alarms, Self self) {
     this.node = node;
     this.settings = settings;
     this.access = access;
     this.answers = answers;
     this.group = group;
     this.leadership = leadership;
+    this.alarms = alarms;
     this.self = self;
     replicas = new Replicas(node);
     pacer = new Pacer(self::pause);

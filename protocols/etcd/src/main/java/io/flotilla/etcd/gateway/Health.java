@@ -3,20 +3,27 @@ package io.flotilla.etcd.gateway;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmType;
+import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The checks of the probes. Each result has the error if its check has failed. Thread-safe. */
 public final class Health {
+  private static final EtcdError CORRUPT = new EtcdError(Code.UNAVAILABLE, "alarm activated: CORRUPT");
+
   private final EtcdGroup group;
   private final Replicas replicas;
   private final Leadership leadership;
+  private final Alarms alarms;
 
-  Health(EtcdGroup group, Replicas replicas, Leadership leadership) {
+  Health(EtcdGroup group, Replicas replicas, Leadership leadership, Alarms alarms) {
     this.group = group;
     this.replicas = replicas;
     this.leadership = leadership;
+    this.alarms = alarms;
   }
 
   /** Whether this node's replica answers, if one runs. It needs no other node, because a restart would not bring that back. */
@@ -37,9 +44,13 @@ public final class Health {
         : checkRead(GroupRequest.Kind.QUERY);
   }
 
-  /** Whether this member has the alarm {@code NOSPACE}. */
-  public boolean isFull() {
-    return replicas.isOwnFull();
+  /** It passes if no majority agrees. Otherwise a load balancer would drop all nodes, although none is known to be wrong. */
+  public CompletionStage<Optional<EtcdError>> checkData() {
+    return alarms.own().thenApply(own -> own.differsFromMajority() ? Optional.of(CORRUPT) : Optional.empty());
+  }
+
+  public CompletionStage<List<AlarmType>> ownAlarms() {
+    return alarms.own().thenApply(MemberAlarms::types);
   }
 
   private CompletionStage<Optional<EtcdError>> checkRead(GroupRequest.Kind kind) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Asks;
-import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.wire.Code;
@@ -48,11 +47,6 @@ public record Replicas(NodeContext node) {
   CompletionStage<Optional<ReplicaStatus>> ownStatus() {
     String self = node.self().id();
     return members().contains(self) ? statusOf(self).thenApply(own -> own.filter(ReplicaStatus::isRunning)) : completedFuture(Optional.empty());
-  }
-
-  /** Whether this node has a replica, and a full disk or store. */
-  boolean isOwnFull() {
-    return members().contains(node.self().id()) && NodeHealth.of(node).conditions().stream().anyMatch(NodeCondition::isFull);
   }
 
   /** The error for probes while this node's disk or the group's state machine is stalled. */

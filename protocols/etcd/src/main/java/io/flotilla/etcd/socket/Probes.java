@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class Probes {
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String SERIALIZABLE_READ = "serializable_read";
-  /** A damaged replica stops, and a learner's node serves all calls. So two of etcd's checks cannot fail here. */
+  /** A learner's node serves all calls, so that check of etcd cannot fail here. */
   private static final Check PASSES = () -> completedFuture(Optional.empty());
 
   private interface Check {
@@ -35,8 +35,8 @@ final class Probes {
   Probes(Health health) {
     this.health = health;
     probes = Map.of("/livez", Map.of(SERIALIZABLE_READ, health::checkLiveness),
-        "/readyz", Map.of("data_corruption", PASSES, "linearizable_read", health::checkLinearizableRead, "non_learner", PASSES,
-            SERIALIZABLE_READ, health::checkSerializableRead));
+        "/readyz", Map.of("data_corruption", health::checkData, "linearizable_read", health::checkLinearizableRead,
+            "non_learner", PASSES, SERIALIZABLE_READ, health::checkSerializableRead));
   }
 
   /** Empty if the path is not that of a probe. */
@@ -56,15 +56,20 @@ final class Probes {
         .map(check -> () -> run(Map.of(name, check), head));
   }
 
-  /** Unlike in etcd, a serializable check ignores alarms. It is a liveness probe, and a restart frees no space. */
+  /** Unlike in etcd, a serializable check ignores alarms. It is a liveness probe, and a restart ends no alarm. */
   private CompletionStage<PlainAnswer> answerHealth(Head head) {
-    boolean isSerializable = head.parameter("serializable").indexOf("true") == 0;
-    boolean countsAlarm = !isSerializable && !head.parameter("exclude").contains("NOSPACE");
-    if (countsAlarm && health.isFull()) {
-      return completedFuture(healthAnswer(Optional.of("ALARM NOSPACE")));
+    if (head.parameter("serializable").indexOf("true") == 0) {
+      return health.checkLiveness().thenApply(Probes::answerAfterRead);
     }
-    return (isSerializable ? health.checkLiveness() : health.checkLinearizableRead()).thenApply(error ->
-        healthAnswer(error.map(known -> known.equals(EtcdError.NO_LEADER) ? "RAFT NO LEADER" : "RANGE ERROR:" + known.message())));
+    List<String> excluded = head.parameter("exclude");
+    return health.ownAlarms().thenCompose(alarms -> {
+      Optional<String> reason = alarms.stream().filter(alarm -> !excluded.contains(alarm.name())).findFirst().map(alarm -> "ALARM " + alarm);
+      return reason.isPresent() ? completedFuture(healthAnswer(reason)) : health.checkLinearizableRead().thenApply(Probes::answerAfterRead);
+    });
+  }
+
+  private static PlainAnswer answerAfterRead(Optional<EtcdError> error) {
+    return healthAnswer(error.map(known -> known.equals(EtcdError.NO_LEADER) ? "RAFT NO LEADER" : "RANGE ERROR:" + known.message()));
   }
 
   private static PlainAnswer healthAnswer(Optional<String> reason) {
