@@ -33,8 +33,8 @@ export const isUp = node => node.state === 'up';
 export const conditionsOf = node => node.conditions ?? [];
 
 /** @type {(node: ClusterNode, groupId: string) => boolean} */
-export const stallsReplica = (node, groupId) => conditionsOf(node).some(({ kind, text }) =>
-  kind === 'stalled_disk' || (kind === 'stalled_state_machine' && text.includes(` of ${groupId} `)));
+export const stallsReplica = (node, groupId) => conditionsOf(node).some(({ kind, group }) =>
+  kind === 'stalled_disk' || (kind === 'stalled_state_machine' && group === groupId));
 
 /** @type {(node: ClusterNode, groupId: string) => boolean} */
 export const quarantinesReplica = (node, groupId) =>

@@ -629,8 +629,9 @@ components:
       type: object
       required: [kind, text]
       properties:
-        kind: {type: string, description: '`stalled_disk`, `stalled_files_disk`, `stalled_state_machine`, `full_disk` or `full_store`.'}
+        kind: {type: string, description: '`stalled_disk`, `stalled_files_disk`, `stalled_state_machine`, `quarantined_replica`, `full_disk` or `full_store`.'}
         text: {type: string}
+        group: {type: [string, 'null'], description: Null if the condition concerns the whole node.}
     Upgrade:
       type: object
       required: [level, highestLevel, finished, next, nodes, groups]

@@ -44,7 +44,7 @@ class ClusterRoutesTest {
     assertThat(server.get("/v1/cluster").body())
         .startsWith("{\"nodes\":[{\"id\":\"n1\",\"address\":\"127.0.0.1:7001\",\"http\":\"http://127.0.0.1:8080\",\"state\":\"up\","
             + "\"groups\":[\"g1\",\"meta\"],\"shards\":16,\"neededBy\":[],\"zone\":\"a\","
-            + "\"conditions\":[{\"kind\":\"full_disk\",\"text\":\"the disk is full\"}]}")
+            + "\"conditions\":[{\"kind\":\"full_disk\",\"text\":\"the disk is full\",\"group\":null}]}")
         .contains("\"http\":null,\"state\":\"unreachable\"", "\"groups\":[{\"id\":\"g1\"");
   }
 

@@ -57,7 +57,7 @@ final class FakeCluster implements ClusterAdmin {
   public CompletionStage<List<NodeView>> nodes() {
     return done(List.of(
         new NodeView("n1", "127.0.0.1:7001", Optional.of("http://127.0.0.1:8080"), "up", List.of("g1", "meta"), 16, List.of(), "a",
-            List.of(new ConditionView("full_disk", "the disk is full"))),
+            List.of(new ConditionView("full_disk", "the disk is full", Optional.empty()))),
         new NodeView("n2", "127.0.0.1:7002", Optional.empty(), "unreachable", List.of("g1"), 16, List.of(), "", List.of())));
   }
 

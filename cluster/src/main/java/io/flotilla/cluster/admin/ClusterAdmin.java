@@ -66,9 +66,9 @@ public interface ClusterAdmin {
   }
 
   /** A {@link NodeCondition} for operators. */
-  record ConditionView(String kind, String text) {
+  record ConditionView(String kind, String text, Optional<String> group) {
     static ConditionView of(NodeCondition condition) {
-      return new ConditionView(condition.kind().label(), condition.text());
+      return new ConditionView(condition.kind().label(), condition.text(), condition.groupId());
     }
   }
 
