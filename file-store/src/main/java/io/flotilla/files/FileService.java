@@ -4,6 +4,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.SessionMachine;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.chunk.ChunkServer;
@@ -30,10 +31,6 @@ import java.util.concurrent.Executor;
 
 /** The file store on a node. It uses only its {@link NodeContext} and its {@link FilePlatform}, so it also runs in the simulation. */
 public final class FileService implements Service {
-  /** A node without the file store must have these too, because it may get a replica of the namespace. */
-  public static final Map<String, MachineFactory> KINDS =
-      Map.of(NamespaceClient.KIND, (_, _) -> new SessionMachine(NamespaceClient.KIND, new NamespaceMachine()));
-
   private static final Duration START_PAUSE = Duration.ofMillis(200);
 
   private final NodeContext context;
@@ -61,6 +58,12 @@ public final class FileService implements Service {
     FileService service = new FileService(context, FileNode.of(context, groups, platform, settings));
     platform.threads().start("start", service::becomeReady);
     return service;
+  }
+
+  /** A node without the file store must have these too, because it may get a replica of the namespace. */
+  static Map<String, MachineFactory> kindsOn(NodeContext context) {
+    return Map.of(NamespaceClient.KIND, (groupId, _) ->
+        new SessionMachine(NamespaceClient.KIND, new NamespaceMachine(), () -> NodeHealth.checksOf(context).suspect(groupId)));
   }
 
   /** Nothing reads, writes or deletes a chunk until the node knows that its folder belongs to the namespace. */
@@ -103,7 +106,7 @@ public final class FileService implements Service {
 
   @Override
   public Map<String, MachineFactory> kinds() {
-    return KINDS;
+    return kindsOn(context);
   }
 
   @Override

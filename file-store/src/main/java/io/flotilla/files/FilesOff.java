@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public record FilesOff(NodeContext node, FileSettings settings) implements Service {
   @Override
   public Map<String, Service.MachineFactory> kinds() {
-    return FileService.KINDS;
+    return FileService.kindsOn(node);
   }
 
   @Override
