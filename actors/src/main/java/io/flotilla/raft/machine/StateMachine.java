@@ -67,6 +67,15 @@ public interface StateMachine {
   default void useLevel(int level) {}
 
   /**
+   * Sets the group's version of an application's machine, which is 1 before the first call. From now on, commands must have
+   * the effect that they have in this version, and snapshots its format. The version only rises, and may skip numbers.
+   *
+   * <p>Called at the same place in the log on every replica, so it may convert the state. Also called before
+   * {@link #restore}, if the snapshot has a higher version. If it throws, the replica stops.
+   */
+  default void useMachineVersion(int version) {}
+
+  /**
    * The check for new commands at the current level. The leader answers those that it refuses, and does not append them. So if {@link #apply}
    * cannot decode a command, it may throw an {@link UnknownEntryException}, which stops the replica. This call must be quick.
    */

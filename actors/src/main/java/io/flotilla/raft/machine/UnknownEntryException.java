@@ -12,7 +12,8 @@ public final class UnknownEntryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(UnknownEntryException.class);
 
-  private UnknownEntryException(String message) {
+  /** For a machine's {@code apply}. The replica stops and keeps its data, and the operator sees the message. */
+  public UnknownEntryException(String message) {
     super(message);
   }
 

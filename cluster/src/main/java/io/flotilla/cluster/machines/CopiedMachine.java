@@ -126,7 +126,7 @@ final class CopiedMachine implements StateMachine {
     long savedMillis = in.readLong();
     SessionMachine restored = empty.get();
     restored.useLevel(level);
-    restored.restore(in);
+    restored.restoreBackup(in, machine.version());
     machine = restored;
     return new Restoring(load.backup(), List.of(), true, Math.max(savedIndex, load.firstIndex()) - index,
         savedMillis - timeMillis);
@@ -177,7 +177,9 @@ final class CopiedMachine implements StateMachine {
     CommandCheck ofMachine = machine.commandCheck();
     CommandCheck own = new CodecCheck(CopyCommand.CODEC, level,
         _ -> CopyReply.CODEC.encode(new CopyRefused("its group has not reached level 3 yet", true)));
-    return command -> isOwn(command) ? own.refusalOf(untagged(command)) : ofMachine.refusalOf(command);
+    CommandCheck ofBackup = new BackupVersionCheck(machine.version(), machine.codeVersion());
+    return command -> isOwn(command) ? own.refusalOf(untagged(command)).or(() -> ofBackup.refusalOf(untagged(command)))
+        : ofMachine.refusalOf(command);
   }
 
   @Override

@@ -39,6 +39,9 @@ public final class MachineClient {
     /** Not applied, and the same holds for each repetition. */
     record TooLarge(String detail) implements Result {}
 
+    /** Not applied, and neither was any earlier call that needed this version of the machine. */
+    record VersionTooLow(String detail) implements Result {}
+
     record Unknown(String detail) implements Result {}
   }
 
@@ -141,7 +144,7 @@ public final class MachineClient {
     return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> resultOf(reply, payload, limit));
   }
 
-  private Result resultOf(GroupReply reply, byte[] payload, Duration limit) {
+  Result resultOf(GroupReply reply, byte[] payload, Duration limit) {
     return switch (reply) {
       case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
       case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit),
@@ -167,8 +170,18 @@ public final class MachineClient {
               .formatted(groupId, guards.maxSessionBytes()), true);
       case MachineReply.OtherGeneration _ -> new Result.Unknown(
           "%s was removed and created again; the command may have been applied to the former group".formatted(groupId));
+      case MachineReply.VersionTooLow(var version, var needed) -> new Result.VersionTooLow(
+          "%s is at version %d, and the call needs version %d; %s".formatted(name, version, needed, howToRaise()));
+      case MachineReply.LostVersion _ -> new Result.Unknown(
+          "%s no longer has the version that the command needs; another copy of it may be applied".formatted(groupId));
       case MachineReply.Malformed _ -> new Result.NotApplied("the leader of %s cannot read the command".formatted(groupId));
     };
+  }
+
+  private String howToRaise() {
+    return guards.folderLevel().getAsInt() < MachineHeader.LEVEL
+        ? "versions need level %d, so run: flotilla upgrade finish".formatted(MachineHeader.LEVEL)
+        : "all nodes with a replica of %s must run with that version".formatted(groupId);
   }
 
   private String describe(GroupReply.Reason reason, Duration limit) {

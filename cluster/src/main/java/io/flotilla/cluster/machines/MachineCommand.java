@@ -23,6 +23,14 @@ sealed interface MachineCommand {
     static final int LEVEL = 3;
   }
 
+  /** Another encoded {@link MachineCommand}, which the leader appends only if the group has at least this version. */
+  @Since(MachineHeader.LEVEL)
+  record Versioned(int minVersion, byte[] command) implements MachineCommand {}
+
+  /** All replicas of the group's generation have the code of this version. The reply is empty. */
+  @Since(MachineHeader.LEVEL)
+  record RaiseVersion(long generation, int version) implements MachineCommand {}
+
   /** The command of an alarm, which may be applied more than once. */
   @Since(2)
   record Alarmed(byte[] command) implements MachineCommand {}

@@ -19,11 +19,15 @@ import java.nio.ByteBuffer;
 record MachineHeader(int version, long thrownDigest) {
   static final int LEVEL = 5;
   static final RecordCodec<MachineHeader> CODEC = RecordCodec.of(MachineHeader.class);
-  static final MachineHeader FIRST = new MachineHeader(1, 0);
+  static final MachineHeader FIRST = new MachineHeader(MachineService.FIRST_VERSION, 0);
 
   private static final int MARK = -2;
   /** It is odd, so two digests that differ still do after the same further indexes. */
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+  MachineHeader withVersion(int next) {
+    return new MachineHeader(next, thrownDigest);
+  }
 
   MachineHeader withThrowAt(long index) {
     return new MachineHeader(version, (Long.rotateLeft(thrownDigest, 31) + index) * MULTIPLIER);

@@ -29,6 +29,14 @@ sealed interface MachineReply {
   @Since(MachineCommand.Guarded.LEVEL)
   record OtherGeneration() implements MachineReply {}
 
+  /** The {@link VersionGate} has not sent the request. */
+  @Since(MachineHeader.LEVEL)
+  record VersionTooLow(int version, int needed) implements MachineReply {}
+
+  /** The group lacks the version that the sender has seen. This copy of the command did not enter the log. */
+  @Since(MachineHeader.LEVEL)
+  record LostVersion() implements MachineReply {}
+
   /** The bytes were no {@link MachineCommand}, and did not enter the log. */
   @Since(2)
   record Malformed() implements MachineReply {}

@@ -3,7 +3,9 @@ package io.flotilla.cluster.machines;
 import io.flotilla.cluster.machines.MachineCommand.Alarmed;
 import io.flotilla.cluster.machines.MachineCommand.ForgetSessions;
 import io.flotilla.cluster.machines.MachineCommand.Guarded;
+import io.flotilla.cluster.machines.MachineCommand.RaiseVersion;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
+import io.flotilla.cluster.machines.MachineCommand.Versioned;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
@@ -22,7 +24,6 @@ import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class SessionMachine implements StateMachine {
   static final int MAX_REPLY_BYTES = 1 << 20;
+  /** The query for the group's version, whose answer is four bytes. */
+  static final byte VERSION_QUERY = 1;
 
   private static final Logger LOG = LoggerFactory.getLogger(SessionMachine.class);
   private static final int MAX_EXCEPTION_CHARS = 1_000;
@@ -41,9 +44,8 @@ public final class SessionMachine implements StateMachine {
 
   private final String name;
   private final long generation;
-  private final int codeVersion;
   private final StateMachine machine;
-  private final Runnable onThrow;
+  private final MachineHost host;
   private MachineHeader header = MachineHeader.FIRST;
   private MachineSessions sessions = new MachineSessions();
   private int level;
@@ -55,16 +57,15 @@ public final class SessionMachine implements StateMachine {
 
   /** {@code onThrow} runs when a command has thrown an exception, which it may not have done on other replicas. */
   public SessionMachine(String name, StateMachine machine, Runnable onThrow) {
-    this(name, 0, MachineHeader.FIRST.version(), machine, onThrow);
+    this(name, 0, machine, new MachineHost(MachineService.FIRST_VERSION, onThrow, _ -> { }));
   }
 
   /** Refuses the commands that were sent to a group before this generation. */
-  SessionMachine(String name, long generation, int codeVersion, StateMachine machine, Runnable onThrow) {
+  SessionMachine(String name, long generation, StateMachine machine, MachineHost host) {
     this.name = name;
     this.generation = generation;
-    this.codeVersion = codeVersion;
     this.machine = machine;
-    this.onThrow = onThrow;
+    this.host = host;
   }
 
   static byte[] wrapQuery(byte[] query) {
@@ -81,11 +82,41 @@ public final class SessionMachine implements StateMachine {
             ? runOnce(index, timeMillis, stamped) : MachineReply.CODEC.encode(new MachineReply.SessionsFull());
         case Alarmed(var command) -> MachineReply.CODEC.encode(run(index, timeMillis, command));
         case ForgetSessions _ -> new byte[0];
+        case Versioned(_, var command) -> apply(index, timeMillis, command);
+        case RaiseVersion raise -> {
+          maybeRaiseTo(raise.version());
+          yield new byte[0];
+        }
       };
     } catch (MalformedException malformed) {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
       return MachineReply.CODEC.encode(new MachineReply.Malformed());
     }
+  }
+
+  /** Old code must not continue. It could give later commands another effect than the other replicas do. */
+  private void maybeRaiseTo(int next) {
+    if (next > host.codeVersion()) {
+      throw new UnknownEntryException(("the state machine %s is at version %d, but this program has only version %d; "
+          + "start the program that the other nodes run").formatted(name, next, host.codeVersion()));
+    }
+    if (next > version()) {
+      try {
+        machine.useMachineVersion(next);
+      } catch (Exception | AssertionError | StackOverflowError thrown) {
+        throw new LocalError("the state machine %s threw %s at its change to version %d".formatted(name, thrown, next), thrown);
+      }
+      header = header.withVersion(next);
+      host.onVersion().accept(next);
+    }
+  }
+
+  int version() {
+    return header.version();
+  }
+
+  int codeVersion() {
+    return host.codeVersion();
   }
 
   private byte[] runOnce(long index, long timeMillis, Stamped stamped) {
@@ -112,12 +143,15 @@ public final class SessionMachine implements StateMachine {
   private void noteThrowAt(long index) {
     if (level >= MachineHeader.LEVEL) {
       header = header.withThrowAt(index);
-      onThrow.run();
+      host.onThrow().run();
     }
   }
 
   @Override
   public Optional<byte[]> query(byte[] query) {
+    if (query.length > 0 && query[0] == VERSION_QUERY) {
+      return Optional.of(ByteBuffer.allocate(Integer.BYTES).putInt(version()).array());
+    }
     try {
       return machine.query(Arrays.copyOfRange(query, 1, query.length)).map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
     } catch (Exception | AssertionError | StackOverflowError thrown) {
@@ -126,12 +160,12 @@ public final class SessionMachine implements StateMachine {
     }
   }
 
-  private static MachineReply replyOf(byte[] returned) {
+  static MachineReply replyOf(byte[] returned) {
     byte[] bytes = returned == null ? new byte[0] : returned;
     return bytes.length > MAX_REPLY_BYTES ? new MachineReply.Oversized(bytes.length) : new MachineReply.Returned(bytes);
   }
 
-  private static MachineReply replyOf(Throwable thrown) {
+  static MachineReply replyOf(Throwable thrown) {
     StringBuilder text = new StringBuilder();
     thrown.toString().codePoints().limit(MAX_EXCEPTION_CHARS).forEach(text::appendCodePoint);
     return new MachineReply.Threw(text.toString());
@@ -139,26 +173,7 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public CommandCheck commandCheck() {
-    CommandCheck own = machine.commandCheck();
-    Function<byte[], Optional<MachineReply>> checkOwn = command -> own.refusalOf(command).map(SessionMachine::replyOf);
-    boolean takesGuarded = level >= Guarded.LEVEL;
-    return bytes -> {
-      try {
-        Optional<MachineReply> refusal = switch (MachineCommand.CODEC.decode(bytes)) {
-          case Stamped stamped -> checkOwn.apply(stamped.command());
-          // This comes before the level. Otherwise the sender would repeat the command without its guards.
-          case Guarded guarded when guarded.viewVersion() < generation -> Optional.of(new MachineReply.OtherGeneration());
-          case Guarded guarded -> takesGuarded ? checkOwn.apply(guarded.stamped().command()) : Optional.of(new MachineReply.Malformed());
-          case Alarmed(var command) -> checkOwn.apply(command);
-          case ForgetSessions _ -> Optional.empty();
-        };
-        return refusal.map(MachineReply.CODEC::encode);
-      } catch (MalformedException _) {
-        return Optional.of(MachineReply.CODEC.encode(new MachineReply.Malformed()));
-      } catch (RuntimeException thrown) {
-        return Optional.of(MachineReply.CODEC.encode(replyOf(thrown)));
-      }
-    };
+    return new MachineCheck(machine.commandCheck(), generation, level, version(), host.codeVersion());
   }
 
   @Override
@@ -185,8 +200,23 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public void restore(InputStream content) throws IOException {
+    restoreUpTo(Integer.MAX_VALUE, content);
+  }
+
+  /** For a new machine. It reads the backup at the backup's version, and then gets the group's, which must never fall. */
+  void restoreBackup(InputStream content, int groupVersion) throws IOException {
+    restoreUpTo(groupVersion, content);
+    maybeRaiseTo(groupVersion);
+  }
+
+  private void restoreUpTo(int maxVersion, InputStream content) throws IOException {
     PushbackInputStream start = new PushbackInputStream(content, Integer.BYTES);
-    header = MachineHeader.readFrom(start);
+    MachineHeader saved = MachineHeader.readFrom(start);
+    if (saved.version() > maxVersion) {
+      throw new IOException("the snapshot has version %d, and its group only %d".formatted(saved.version(), maxVersion));
+    }
+    maybeRaiseTo(saved.version());
+    header = saved;
     int length = new DataInputStream(start).readInt();
     sessions = MachineSessions.of(MachineSessions.Saved.CODEC.decode(content.readNBytes(length)));
     machine.restore(content);
@@ -201,8 +231,8 @@ public final class SessionMachine implements StateMachine {
     parts.add("sessions", sessions.view()::writeStampsTo);
     if (MachineService.isOfApplication(GroupKinds.firstGroupOf(name))) {
       parts.add("version", out -> new DataOutputStream(out).writeInt(frozen.version()));
-      parts.add("code-v" + codeVersion, _ -> { });
-      machine.offerForCheck(parts.within(MachineService.PARTS_OF_APPLICATION + "-v" + codeVersion));
+      parts.add("code-v" + host.codeVersion(), _ -> { });
+      machine.offerForCheck(parts.within(MachineService.PARTS_OF_APPLICATION + "-v" + host.codeVersion()));
     } else {
       machine.offerForCheck(parts);
     }
@@ -239,13 +269,13 @@ public final class SessionMachine implements StateMachine {
   }
 
   /**
-   * Wraps an error that depends on the JVM's options, so that the replica stops. If the replica skipped the command, it could
-   * differ from the others.
+   * Stops the replica after an error that depends on the JVM's options, or a failed change of version. If the replica
+   * skipped the entry, it could differ from the others.
    */
   private static final class LocalError extends Error {
     private static final long serialVersionUID = 1L;
 
-    LocalError(String message, Error cause) {
+    LocalError(String message, Throwable cause) {
       super(message, cause);
     }
   }

@@ -10,6 +10,7 @@ import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.links.LinkProtocol;
+import io.flotilla.cluster.machines.VersionRaiser;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
@@ -26,6 +27,7 @@ public final class ClusterKryo extends RecordModule {
         GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class, Chronicler.GetEvents.class,
         Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class, HealthProtocol.GetConditions.class,
         HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class,
-        GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class);
+        GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class,
+        VersionRaiser.GetCodeVersion.class, VersionRaiser.CodeVersion.class);
   }
 }

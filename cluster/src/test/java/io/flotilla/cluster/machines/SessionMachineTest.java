@@ -2,6 +2,7 @@ package io.flotilla.cluster.machines;
 
 import static io.flotilla.raft.machine.StateView.hashesOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
@@ -9,7 +10,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -25,12 +28,23 @@ class SessionMachineTest {
     int applied;
     long alarmMillis = 5;
     Optional<String> failure = Optional.empty();
+    final List<Integer> versions = new ArrayList<>();
 
     @Override
-    public byte[] apply(long index, long timeMillis, byte[] command) {
+    public void useMachineVersion(int version) {
+      maybeThrow();
+      versions.add(version);
+    }
+
+    private void maybeThrow() {
       if (failure.isPresent()) {
         throw new IllegalStateException(failure.get());
       }
+    }
+
+    @Override
+    public byte[] apply(long index, long timeMillis, byte[] command) {
+      maybeThrow();
       applied++;
       return command;
     }
@@ -166,10 +180,41 @@ class SessionMachineTest {
     assertThat(hashesOf(brief).equals(hashesOf(wordy))).isEqualTo(isEqual);
   }
 
+  private SessionMachine withCode(int version) {
+    return new SessionMachine("echo", 7, echo, new MachineHost(version, () -> { }, _ -> { }));
+  }
+
+  private static byte[] raise(long generation, int version) {
+    return MachineCommand.CODEC.encode(new MachineCommand.RaiseVersion(generation, version));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 7, 2, true", "4, 7, 2, false", "5, 6, 2, false", "5, 7, 3, false"})
+  void aRaiseNeedsTheLevelTheGenerationAndTheLeadersCode(int level, long generation, int version, boolean isAppended) {
+    SessionMachine leader = withCode(2);
+    leader.useLevel(level);
+
+    assertThat(leader.commandCheck().refusalOf(raise(generation, version)).isEmpty()).isEqualTo(isAppended);
+  }
+
+  @Test
+  void aLateOrRepeatedRaiseChangesNothing() {
+    SessionMachine replica = withCode(3);
+    List.of(3, 2, 3).forEach(version -> replica.apply(1, 0, raise(7, version)));
+
+    assertThat(echo.versions).containsExactly(3);
+  }
+
+  @Test
+  void anExceptionAtAChangeOfVersionStopsTheReplica() {
+    echo.failure = Optional.of("a bug");
+
+    assertThatThrownBy(() -> withCode(2).apply(1, 0, raise(7, 2))).isInstanceOf(Error.class).hasMessageContaining("a bug");
+  }
+
   @Test
   void twoVersionsOfTheCodeOfferDifferentNamesEvenWithoutOwnParts() {
-    assertThat(hashesOf(new SessionMachine("echo", 0, 2, new Echo(), () -> { })).keySet())
-        .isNotEqualTo(hashesOf(machine).keySet());
+    assertThat(hashesOf(withCode(2)).keySet()).isNotEqualTo(hashesOf(machine).keySet());
   }
 
   @Test

@@ -27,7 +27,7 @@ final class EmbeddedNodes implements Nodes {
         throw new IllegalArgumentException(
             "machine '%s': %s must implement StateMachine".formatted(machine.name(), machine.type().getName()));
       }
-      builder.machine(machine.name(), () -> (StateMachine) ReflectionSupport.newInstance(machine.type()));
+      builder.machine(machine.name(), machine.version(), () -> (StateMachine) ReflectionSupport.newInstance(machine.type()));
     }
     nodes.put(id, builder.start());
   }

@@ -38,6 +38,7 @@ final class ApplicationFrontend implements ServiceFrontend {
   private record Running(NodeContext node, MachineService machines, CoordinationClient client) {}
 
   private final Map<String, Supplier<? extends StateMachine>> machines = new HashMap<>();
+  private final Map<String, Integer> versions;
   private final Set<String> retired;
   private final ContextLoader loader;
   private final MachineFailures failures = new MachineFailures();
@@ -46,7 +47,9 @@ final class ApplicationFrontend implements ServiceFrontend {
   private final OpenCalls storeCalls;
   private final CompletableFuture<Running> running = new CompletableFuture<>();
 
-  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> factories, Set<String> retired, ContextLoader loader) {
+  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> factories, Map<String, Integer> versions,
+      Set<String> retired, ContextLoader loader) {
+    this.versions = Map.copyOf(versions);
     this.retired = Set.copyOf(retired);
     this.loader = loader;
     this.callbacks = loader.on(new Callbacks());
@@ -66,7 +69,7 @@ final class ApplicationFrontend implements ServiceFrontend {
     CoordinationClient client = threads.newClient(store, groups, node.directory(), node.time(), node.newRandom(),
         (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
-    MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
+    MachineService service = new MachineService(node, machines, versions, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
     running.complete(new Running(node, service, client));
     return new Started(List.of(service, failures), List.of());
   }
@@ -76,7 +79,7 @@ final class ApplicationFrontend implements ServiceFrontend {
   }
 
   MachineGroup group(String name) {
-    return new MachineGroup(running.join().machines().client(name), calls, virtualThreads(),
+    return new MachineGroup(running.join().machines(), name, MachineService.FIRST_VERSION, calls, virtualThreads(),
         reason -> failures.explain(name, reason), MachineGroup.DEFAULT_TIMEOUT);
   }
 

@@ -82,6 +82,14 @@ final class ApplicationMachine implements StateMachine {
     });
   }
 
+  @Override
+  public void useMachineVersion(int version) {
+    call("useMachineVersion", () -> {
+      machine.useMachineVersion(version);
+      return null;
+    });
+  }
+
   /** Notes no failure, because the check reports it, and the replica continues. */
   @Override
   public void offerForCheck(StateParts parts) {

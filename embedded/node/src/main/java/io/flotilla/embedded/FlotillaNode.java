@@ -177,6 +177,7 @@ public final class FlotillaNode implements AutoCloseable {
   public static final class Builder {
     private final Config config;
     private final Map<String, Supplier<? extends StateMachine>> machines = new TreeMap<>();
+    private final Map<String, Integer> versions = new TreeMap<>();
     private final Set<String> retired = new TreeSet<>();
     private Config pekko = ConfigFactory.empty();
     private Duration startTimeout = Duration.ofMinutes(1);
@@ -193,10 +194,21 @@ public final class FlotillaNode implements AutoCloseable {
      * @throws IllegalArgumentException if the name is invalid or taken, or the factory returns no new machine
      */
     public Builder machine(String name, Supplier<? extends StateMachine> factory) {
+      return machine(name, MachineService.FIRST_VERSION, factory);
+    }
+
+    /**
+     * The same for a later version of the machine. The group changes to it once all its replicas have it: see
+     * {@link StateMachine#useMachineVersion} and {@link MachineGroup#withMinVersion}.
+     *
+     * @param version at least 1, which is the default. The machine must also be able to act as each earlier version
+     */
+    public Builder machine(String name, int version, Supplier<? extends StateMachine> factory) {
       if (machines.containsKey(MachineService.checked(name))) {
         throw new IllegalArgumentException("machine '%s': the name is already taken".formatted(name));
       }
       requireNewMachines(name, factory);
+      versions.put(name, MachineService.checkedVersion(name, version));
       machines.put(name, factory);
       return this;
     }
@@ -206,7 +218,12 @@ public final class FlotillaNode implements AutoCloseable {
      * its group, and agrees to {@link FlotillaNode#deleteGroup}.
      */
     public Builder retiredMachine(String name, Supplier<? extends StateMachine> factory) {
-      machine(name, factory);
+      return retiredMachine(name, MachineService.FIRST_VERSION, factory);
+    }
+
+    /** The same for a later version of the machine. */
+    public Builder retiredMachine(String name, int version, Supplier<? extends StateMachine> factory) {
+      machine(name, version, factory);
       retired.add(name);
       return this;
     }
@@ -241,7 +258,7 @@ public final class FlotillaNode implements AutoCloseable {
      *     or the thread is interrupted
      */
     public FlotillaNode start() {
-      ApplicationFrontend application = new ApplicationFrontend(machines, retired, ContextLoader.ofCaller());
+      ApplicationFrontend application = new ApplicationFrontend(machines, versions, retired, ContextLoader.ofCaller());
       // Pekko and its configuration find classes and defaults through this loader. A pool's thread may have another one.
       return ContextLoader.FLOTILLA.call(() ->
           awaitStart(WholeStart.run("the node", () -> launch(application), FlotillaNode::crash)));

@@ -2,9 +2,11 @@ package io.flotilla.embedded;
 
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
+import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.call.OpenCalls;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,9 @@ public final class MachineGroup {
   private static final Result NOT_SENT = new Result.NotApplied("the node has stopped");
   private static final Result CUT_OFF = new Result.Unknown("the node has stopped; the command may have been applied");
 
+  private final MachineService machines;
+  private final String name;
+  private final int minVersion;
   private final MachineClient client;
   private final OpenCalls calls;
   private final Executor callbacks;
@@ -35,8 +40,12 @@ public final class MachineGroup {
   private final UnaryOperator<String> explain;
   private final Duration timeout;
 
-  MachineGroup(MachineClient client, OpenCalls calls, Executor callbacks, UnaryOperator<String> explain, Duration timeout) {
-    this.client = client;
+  MachineGroup(MachineService machines, String name, int minVersion, OpenCalls calls, Executor callbacks,
+      UnaryOperator<String> explain, Duration timeout) {
+    this.machines = machines;
+    this.name = name;
+    this.minVersion = minVersion;
+    this.client = machines.client(name, minVersion);
     this.calls = calls;
     this.callbacks = callbacks;
     this.explain = explain;
@@ -48,7 +57,27 @@ public final class MachineGroup {
     if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException("timeout = %s: must be positive, and at most 10 minutes".formatted(timeout));
     }
-    return new MachineGroup(client, calls, callbacks, explain, timeout);
+    return new MachineGroup(machines, name, minVersion, calls, callbacks, explain, timeout);
+  }
+
+  /**
+   * The same group for commands and queries that need this version of the machine, which must be at least 1. While the group
+   * is below it, they fail with {@code NOT_APPLIED}, and their stamps stay unused.
+   */
+  public MachineGroup withMinVersion(int version) {
+    return new MachineGroup(machines, name, version, calls, callbacks, explain, timeout);
+  }
+
+  /** The group's version of the machine. It begins at 1, and rises once all replicas have the code of a later one. */
+  public CompletableFuture<Integer> version() {
+    return awaitVersion(MachineService.FIRST_VERSION);
+  }
+
+  /** Returns the group's version once that is at least this one. Fails with {@code NOT_APPLIED} if the time is up. */
+  public CompletableFuture<Integer> awaitVersion(int version) {
+    int wanted = MachineService.checkedVersion(name, version);
+    return call(() -> machines.awaitVersion(name, wanted, timeout), NOT_SENT, NOT_SENT)
+        .thenApply(reply -> ByteBuffer.wrap(reply).getInt());
   }
 
   /** Applies the command on all replicas. The node repeats it if a leader fails, and it is still applied only once. */
@@ -60,7 +89,7 @@ public final class MachineGroup {
   /**
    * The same with the caller's stamp. For an hour, a call with the same stamp on any node returns the first reply, and applies
    * nothing. So the caller can repeat a command whose outcome is unknown. A refusal is {@code UNKNOWN} too, because an earlier call
-   * may have been applied. Only a command that is too large is {@code NOT_APPLIED}.
+   * may have been applied. Only a command that is too large, or needs a higher version, is {@code NOT_APPLIED}.
    *
    * @param stamp a session has one command at a time, and each new one has a higher sequence number. A new session is refused
    *     with {@link MachineException#isFull} while the sessions take a quarter of {@code flotilla.raft.max-state-size}
@@ -100,6 +129,7 @@ public final class MachineGroup {
       case Result.NotApplied(var detail, var isFull) ->
           throw new MachineException(Outcome.NOT_APPLIED, explain.apply(detail), isFull);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.VersionTooLow(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, explain.apply(detail));
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
       case Result.ReplyTooLarge(var detail) -> throw new MachineException(Outcome.REPLY_TOO_LARGE, detail);

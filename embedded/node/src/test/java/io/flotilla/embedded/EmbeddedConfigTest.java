@@ -56,7 +56,8 @@ class EmbeddedConfigTest {
     });
     try {
       Config application = Nodes.config(folder, 7355, "");
-      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of(), Set.of(), ContextLoader.FLOTILLA)).config();
+      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko),
+          new ApplicationFrontend(Map.of(), Map.of(), Set.of(), ContextLoader.FLOTILLA)).config();
     } finally {
       thread.setContextClassLoader(before);
     }

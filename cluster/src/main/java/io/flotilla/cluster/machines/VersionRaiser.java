@@ -1,0 +1,167 @@
+package io.flotilla.cluster.machines;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.codec.Since;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Raises the version of a machine's group to the lowest one that the nodes of its replicas have. The leader's node asks
+ * them, because an earlier announcement would be wrong after a rollback. A timer runs only while a replica on this node
+ * is below the version of its code.
+ */
+public final class VersionRaiser {
+  public sealed interface Command {}
+
+  @Since(MachineHeader.LEVEL)
+  public record GetCodeVersion(String machine, ActorRef<CodeVersion> replyTo) implements Command {}
+
+  /** The version is 0 if the node lacks the machine. */
+  @Since(MachineHeader.LEVEL)
+  public record CodeVersion(int version) {}
+
+  /** A replica has started on this node. Its machine keeps {@code version} equal to the group's. */
+  record Started(String groupId, long generation, AtomicInteger version) implements Command {}
+
+  private record Look(String groupId) implements Command {}
+
+  private record Looked(String groupId, boolean isStopped) implements Command {}
+
+  static final String NAME = "machine-versions";
+
+  private static final Logger LOG = LoggerFactory.getLogger(VersionRaiser.class);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final int UNKNOWN = 0;
+
+  private final NodeContext node;
+  private final Map<String, Integer> codeVersions;
+  private final Map<String, Started> replicas = new HashMap<>();
+  /** By group, the answers that were logged last. Other threads use it. */
+  private final Map<String, String> logged = new ConcurrentHashMap<>();
+
+  private VersionRaiser(NodeContext node, Map<String, Integer> codeVersions) {
+    this.node = node;
+    this.codeVersions = Map.copyOf(codeVersions);
+  }
+
+  /** {@code codeVersions} has all machines of this node, by name. */
+  static Behavior<Command> create(NodeContext node, Map<String, Integer> codeVersions) {
+    return Behaviors.withTimers(new VersionRaiser(node, codeVersions)::running);
+  }
+
+  private Behavior<Command> running(TimerScheduler<Command> timers) {
+    return Behaviors.receive((context, command) -> {
+      switch (command) {
+        case GetCodeVersion(var machine, var replyTo) ->
+            replyTo.tell(new CodeVersion(codeVersions.getOrDefault(machine, UNKNOWN)));
+        case Started replica -> {
+          replicas.put(replica.groupId(), replica);
+          maybeLookLater(timers, replica.groupId());
+        }
+        case Look(var groupId) -> {
+          CompletionStage<Boolean> look = look(replicas.get(groupId));
+          Background.watch("The raise of the version of " + groupId, look);
+          context.pipeToSelf(look, (isStopped, failure) -> new Looked(groupId, failure == null && isStopped));
+        }
+        case Looked(var groupId, var isStopped) -> {
+          if (!isStopped) {
+            maybeLookLater(timers, groupId);
+          }
+        }
+      }
+      return Behaviors.same();
+    });
+  }
+
+  private void maybeLookLater(TimerScheduler<Command> timers, String groupId) {
+    if (isBelowCode(replicas.get(groupId))) {
+      timers.startSingleTimer(new Look(groupId), PAUSE);
+    }
+  }
+
+  private boolean isBelowCode(Started replica) {
+    return replica.version().get() < codeVersions.get(GroupKinds.of(replica.groupId()));
+  }
+
+  /** Returns whether the replica has stopped. Below the level, other nodes may not know the question. */
+  private CompletionStage<Boolean> look(Started replica) {
+    return Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(node.system(), node.localReplica(replica.groupId()),
+        RaftPeer.GetStatus::new, LIMIT).thenCompose(status -> {
+          boolean leads = status.filter(ReplicaStatus::isLeader).isPresent();
+          if (leads && isBelowCode(replica) && node.folderLevel() >= MachineHeader.LEVEL) {
+            return maybeRaise(replica, nodesWithData(status.get())).thenApply(_ -> false);
+          }
+          return completedFuture(status.filter(own -> own.role().equals("stopped")).isPresent());
+        });
+  }
+
+  /** The members in the log, and those that the registry is about to add. A witness runs no machine. */
+  private List<String> nodesWithData(ReplicaStatus leader) {
+    Set<String> planned = node.directory().latest().members().getOrDefault(leader.groupId(), new TreeSet<>());
+    return Stream.concat(leader.membership().members().stream().map(PeerId::node), planned.stream())
+        .filter(member -> !PeerId.isWitness(member)).distinct().sorted().toList();
+  }
+
+  /** A full group must accept the command too. The next look repeats one that is lost or refused. */
+  private CompletionStage<Void> maybeRaise(Started replica, List<String> members) {
+    String groupId = replica.groupId();
+    return Asks.gather(members.stream().map(member -> ask(member, GroupKinds.of(groupId)))).thenCompose(versions -> {
+      maybeLog(replica, members, versions);
+      int shared = Collections.min(versions);
+      if (shared <= replica.version().get()) {
+        return completedFuture(null);
+      }
+      byte[] raise = MachineCommand.CODEC.encode(new MachineCommand.RaiseVersion(replica.generation(), shared));
+      return node.groups().send(new GroupRequest(groupId, GroupRequest.Kind.RECLAIMING_COMMAND, raise, LIMIT, true))
+          .thenApply(_ -> null);
+    });
+  }
+
+  /** A silent node may return with any code. */
+  private CompletionStage<Integer> ask(String member, String machine) {
+    Optional<String> address = node.directory().latest().addressOf(member);
+    if (address.isEmpty()) {
+      return completedFuture(UNKNOWN);
+    }
+    return Asks.<Command, CodeVersion>maybeAsk(node.system(), node.actors().service(address.get(), NAME),
+        replyTo -> new GetCodeVersion(machine, replyTo), LIMIT)
+        .thenApply(answer -> answer.map(CodeVersion::version).orElse(UNKNOWN));
+  }
+
+  private void maybeLog(Started replica, List<String> members, List<Integer> versions) {
+    String answers = IntStream.range(0, members.size())
+        .mapToObj(i -> members.get(i) + (versions.get(i) == UNKNOWN ? " reports none" : " has " + versions.get(i)))
+        .collect(Collectors.joining(", "));
+    if (!answers.equals(logged.put(replica.groupId(), answers))) {
+      LOG.info("{} is at version {} of its state machine; {}", replica.groupId(), replica.version(), answers);
+    }
+  }
+}
