@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.TypedActorContext;
 
 /**
  * Fails the run when a replica fails. The replica's group starts it again from its disk, which would hide a bug. A failure is expected only
- * if the disk is full, or cannot read.
+ * if the disk is full or cannot read, or if the scenario says so.
  */
 public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Command, ReplicaSupervisor.Command> {
   private final PeerId peer;
@@ -42,9 +42,9 @@ public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Co
   }
 
   /** When the disk refuses a write, the log actor often just stops. Then the peer fails with an {@link IllegalStateException} that has no cause. */
-  private static boolean isExpected(Throwable cause) {
+  private boolean isExpected(Throwable cause) {
     Throwable root = GroupWatch.rootOf(cause);
-    return root instanceof IOException || root instanceof CorruptedDataException
+    return root instanceof IOException || root instanceof CorruptedDataException || world.expects(root)
         || (cause.getClass().equals(IllegalStateException.class) && root.equals(cause));
   }
 }

@@ -176,7 +176,7 @@ public final class GroupWatch {
   }
 
   void onMachineFailed(PeerId peer, long index, RuntimeException bug) {
-    world.fail(new LawBroken("State machine", "the state machine of %s failed at index %d: %s".formatted(peer, index, bug)));
+    world.check(world.expects(bug), "State machine", "the state machine of %s failed at index %d: %s", peer, index, bug);
   }
 
   // Clients

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -50,6 +51,7 @@ public final class World implements AutoCloseable {
   private final List<String> undecidedKeys = new ArrayList<>();
   private Optional<Throwable> failure = Optional.empty();
   private Observer observer = Observer.NONE;
+  private Predicate<Throwable> expectedFailures = _ -> false;
   private boolean isLooking;
   private long refs;
 
@@ -232,6 +234,15 @@ public final class World implements AutoCloseable {
     if (failure.isEmpty()) {
       failure = Optional.of(broken);
     }
+  }
+
+  /** From now on, a replica may stop with these exceptions, and the run continues. */
+  public void expectFailures(Predicate<Throwable> expected) {
+    expectedFailures = expected;
+  }
+
+  public boolean expects(Throwable thrown) {
+    return expectedFailures.test(thrown);
   }
 
   /** Ends the run unless the law holds. For code that runs inside an actor, where an exception would only reach that actor. */

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** An application's state machine in a cluster of five nodes, which n1 to n3 found. Clients use n4, which lacks the machine. */
 public final class MachineScenarios {
@@ -64,13 +65,13 @@ public final class MachineScenarios {
   }
 
   public static List<Scenario> all() {
-    return List.of(
+    return Stream.concat(Stream.of(
         new Scenario("UM1", "MachineCountsOnce", world -> new MachineScenarios(world, "n1", "n2", "n3").countOnce()),
         new Scenario("UM2", "StampKeepsItsOutcome", world -> new MachineScenarios(world, "n1", "n2", "n3").repeatStamps()),
         new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()),
         new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3),
         new Scenario("UM5", "SessionsAreLimited", world -> new MachineScenarios(world, "n1", "n2", "n3").fillSessions()),
-        new Scenario("UM6", "RestoredMachine", MachineBackup::play));
+        new Scenario("UM6", "RestoredMachine", MachineBackup::play)), VersionScenarios.all().stream()).toList();
   }
 
   /** Bursts of commands on a bad network, while leaders crash and a new node replaces an old one. */
