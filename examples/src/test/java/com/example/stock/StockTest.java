@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 @Tag("clients")
-@FlotillaTest(nodes = 3, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class))
+@FlotillaTest(nodes = 3, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class, version = Stock.VERSION))
 class StockTest {
   @Test
   void theStockSurvivesItsLeaderAndIsNeverNegative(TestCluster cluster) {
@@ -21,5 +21,15 @@ class StockTest {
     MachineGroup stock = cluster.embedded(cluster.leaderOfGroup("stock_1")).group("stock");
     assertThat(Stock.itemsIn(stock.propose(Stock.change(-3)).join())).isEqualTo(2);
     assertThatThrownBy(stock.propose(Stock.change(-3))::join).hasMessageContaining("only 2 items are left");
+  }
+
+  @Test
+  @FlotillaTest(nodes = 1, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class, version = Stock.VERSION))
+  void theSecondVersionCanClearTheStock(TestCluster cluster) {
+    MachineGroup stock = cluster.embedded("n1").group("stock");
+    stock.propose(Stock.change(5)).join();
+
+    stock.awaitVersion(2).join();
+    assertThat(Stock.itemsIn(stock.withMinVersion(2).propose(Stock.clear()).join())).isZero();
   }
 }
