@@ -34,9 +34,10 @@ record HashSurvey(GroupEntry group, long askedIndex, SortedMap<String, Optional<
     return hashes.size() == reports.size() ? Optional.of(new Comparison(group, index(), hashes, versions)) : Optional.empty();
   }
 
-  /** Whether replicas are working on a check that can still succeed. */
+  /** Whether all replicas are working on one check. If only some are, they may be replaying an old one after a restart. */
   boolean isInProgress() {
-    return index() > 0 && comparison().isEmpty() && failures().isEmpty();
+    return index() > 0 && failures().isEmpty()
+        && reports.keySet().stream().noneMatch(node -> hashOf(node) instanceof StateHash.Hashed done && done.index() == index());
   }
 
   CheckReply.Running progress() {

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.theatre;
 
 import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.check.LastChecksMachine;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
@@ -14,6 +15,7 @@ import io.flotilla.mapreduce.actor.JobsStateMachine;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.raft.machine.LevelProtocol;
 import java.util.Collection;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
 final class Payloads {
   /** By the first byte of a payload. */
   private static final Map<Byte, String> SECTIONS = Map.of(LevelProtocol.query()[0], "the group's level",
-      JobsStateMachine.TAG, "the jobs", AccessStateMachine.TAG, "the access list");
+      JobsStateMachine.TAG, "the jobs", AccessStateMachine.TAG, "the access list", LastChecksMachine.TAG, "the last checks");
 
   private Payloads() {}
 
@@ -47,6 +49,9 @@ final class Payloads {
   }
 
   static String command(byte[] payload) {
+    if (CheckEntry.isCommand(payload)) {
+      return "hash the state for a consistency check";
+    }
     return sectionOf(payload).map(section -> "change " + section)
         .or(() -> decode(KvCommand.CODEC, payload)).or(() -> decode(RegistryCommand.CODEC, payload))
         .orElseGet(() -> "a command of " + Words.size(payload.length));
