@@ -1,7 +1,7 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.raft.PeerId;
-import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.StateView;
 import io.flotilla.text.Causes;
 import io.flotilla.text.Printable;
@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Hashes one view of a replica's state on another thread. It pauses in proportion to the time that it has worked. So
@@ -48,9 +49,9 @@ final class HashTask {
   }
 
   /** Call it on the machine's thread. A failure ends only the check. Otherwise one entry could stop all replicas. */
-  void start(StateMachine machine, Executor executor) {
+  void start(Consumer<StateParts> offer, Executor executor) {
     StateView view = new StateView();
-    var _ = CompletableFuture.runAsync(() -> machine.offerForCheck(view), Runnable::run)
+    var _ = CompletableFuture.runAsync(() -> offer.accept(view), Runnable::run)
         .thenApplyAsync(_ -> hash(view), executor)
         .whenComplete((_, _) -> view.close())
         .whenComplete((hashed, failure) -> status = failure == null ? hashed : failureOf(failure.getCause()));

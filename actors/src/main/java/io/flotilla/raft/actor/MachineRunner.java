@@ -181,7 +181,7 @@ final class MachineRunner {
 
   private void maybeHash(LogEntry.Command command, Optional<byte[]> result) {
     if (CheckEntry.isCommand(command.payload()) && result.isPresent() && CheckEntry.indexIn(result.get()).isPresent()) {
-      replica.checks().begin(replica, command.index(), machine, hashing);
+      replica.checks().begin(replica, command.index(), machine::offerForCheck, hashing);
     }
   }
 

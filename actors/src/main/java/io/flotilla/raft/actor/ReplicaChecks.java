@@ -1,7 +1,7 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.raft.PeerId;
-import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,13 +32,13 @@ public final class ReplicaChecks {
   }
 
   /** A replica has one view at a time, because each keeps memory and files in use. */
-  void begin(ReplicaSpec replica, long index, StateMachine machine, Executor executor) {
+  void begin(ReplicaSpec replica, long index, Consumer<StateParts> offer, Executor executor) {
     HashTask task = new HashTask(replica, index);
     HashTask former = latest.put(replica.groupId(), task);
     if (former != null) {
       former.cancel();
     }
-    task.start(machine, executor);
+    task.start(offer, executor);
   }
 
   /** The replica stops, or replaces its state. */

@@ -120,6 +120,16 @@ class LeveledStateMachineTest {
     }
   }
 
+  @Test
+  void aCheckIsRefusedBelowItsLevelAndThenRepliesWithItsIndex() {
+    assertThat(raise(CheckEntry.LEVEL - 1, Optional.empty())).isEqualTo(CheckEntry.LEVEL - 1);
+    assertThat(CheckEntry.indexIn(machine.commandCheck().refusalOf(CheckEntry.command()).orElseThrow())).isEmpty();
+
+    assertThat(raise(CheckEntry.LEVEL, Optional.empty())).isEqualTo(CheckEntry.LEVEL);
+    assertThat(machine.commandCheck().refusalOf(CheckEntry.command())).isEmpty();
+    assertThat(CheckEntry.indexIn(machine.apply(7, 0, CheckEntry.command()))).hasValue(7);
+  }
+
   private int raise(int level, Optional<byte[]> unless) {
     return LevelProtocol.levelIn(machine.apply(1, 0, LevelProtocol.raise(level, unless)));
   }

@@ -32,12 +32,13 @@ record Comparison(GroupEntry group, long index, SortedMap<String, SortedMap<Stri
     return differing.isEmpty() ? equality(shared) : difference(differing);
   }
 
-  /** Why a replica that differs from the majority may continue. */
-  Optional<String> obstacleToQuarantine() {
+  /** Why a replica that differs from the majority may continue. A check can take long, so {@code now} is read after it. */
+  Optional<String> obstacleToQuarantine(Optional<GroupEntry> now) {
     if (versions.size() > 1 || !allParts().stream().allMatch(this::isOnAllReplicas)) {
       return Optional.of("the nodes run different versions");
     }
-    return group.settled() ? Optional.empty() : Optional.of("the group's members are changing");
+    boolean hasSameMembers = group.settled() && now.isPresent() && now.get().desiredNumber() == group.desiredNumber();
+    return hasSameMembers ? Optional.empty() : Optional.of("the group's members may have changed");
   }
 
   private CheckVerdict equality(List<String> shared) {

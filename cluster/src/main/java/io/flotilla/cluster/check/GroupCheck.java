@@ -2,13 +2,16 @@ package io.flotilla.cluster.check;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.raft.machine.CheckEntry;
 import java.time.Duration;
 import java.util.Optional;
@@ -88,7 +91,22 @@ record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
   }
 
   private CompletionStage<CheckReply> conclude(Comparison comparison) {
-    return store(comparison.verdict());
+    CheckVerdict verdict = comparison.verdict();
+    if (verdict.minority().isEmpty()) {
+      return store(verdict);
+    }
+    return new RegistryClient(node.groups()).read(COMMAND_LIMIT).thenCompose(latest -> {
+      Optional<String> obstacle = comparison.obstacleToQuarantine(latest.map(known -> known.groups().get(group.id())));
+      return obstacle.isPresent() ? completedFuture("no replica is quarantined, because " + obstacle.get()) : quarantine(verdict);
+    }).thenCompose(note -> store(verdict.withNote(note)));
+  }
+
+  private CompletionStage<String> quarantine(CheckVerdict verdict) {
+    return Asks.gather(verdict.minority().stream().map(member ->
+        NodeHealth.of(node).quarantine(group.id(), group.peer(member), "a check has found that " + verdict.text())
+            .thenApply(isDone -> isDone ? "its replica on %s is quarantined".formatted(member)
+                : member + " has not confirmed the quarantine, so check again")))
+        .thenApply(notes -> String.join("; ", notes));
   }
 
   private CompletionStage<CheckReply> store(CheckVerdict verdict) {

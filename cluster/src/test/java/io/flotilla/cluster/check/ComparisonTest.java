@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.registry.GroupEntry;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,9 +54,12 @@ class ComparisonTest {
 
   @Test
   void acrossVersionsAndChangesOfMembersNoReplicaIsQuarantined() {
-    assertThat(of(Groups.ofThree(), "a a b", "1.3.0").obstacleToQuarantine()).isEmpty();
-    assertThat(of(Groups.ofThree(), "a a b", "1.3.0", "1.4.0").obstacleToQuarantine()).isPresent();
-    assertThat(of(Groups.ofThree(), "a a ba", "1.3.0").obstacleToQuarantine()).isPresent();
-    assertThat(of(Groups.of("g1", "n1 n2 n3", false), "a a b", "1.3.0").obstacleToQuarantine()).isPresent();
+    Optional<GroupEntry> now = Optional.of(Groups.ofThree());
+
+    assertThat(of(Groups.ofThree(), "a a b", "1.3.0").obstacleToQuarantine(Optional.empty())).isPresent();
+    assertThat(of(Groups.ofThree(), "a a b", "1.3.0").obstacleToQuarantine(now)).isEmpty();
+    assertThat(of(Groups.ofThree(), "a a b", "1.3.0", "1.4.0").obstacleToQuarantine(now)).isPresent();
+    assertThat(of(Groups.ofThree(), "a a ba", "1.3.0").obstacleToQuarantine(now)).isPresent();
+    assertThat(of(Groups.of("g1", "n1 n2 n3", false), "a a b", "1.3.0").obstacleToQuarantine(now)).isPresent();
   }
 }

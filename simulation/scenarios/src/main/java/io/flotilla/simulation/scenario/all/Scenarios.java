@@ -5,6 +5,7 @@ import io.flotilla.simulation.scenario.backup.BackupScenarios;
 import io.flotilla.simulation.scenario.backup.RestoreScenarios;
 import io.flotilla.simulation.scenario.cache.CacheScenarios;
 import io.flotilla.simulation.scenario.cluster.AccessScenario;
+import io.flotilla.simulation.scenario.cluster.CheckScenarios;
 import io.flotilla.simulation.scenario.cluster.ClusterScenarios;
 import io.flotilla.simulation.scenario.cluster.ControllerScenarios;
 import io.flotilla.simulation.scenario.cluster.IdentityScenarios;
@@ -78,7 +79,7 @@ public final class Scenarios {
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
-      RangeScenarios.all(),
+      RangeScenarios.all(), CheckScenarios.all(),
       WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(), RegisterScenarios.all(),
       SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
