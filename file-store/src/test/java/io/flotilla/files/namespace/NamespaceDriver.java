@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.flotilla.codec.Level;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -123,11 +124,11 @@ final class NamespaceDriver {
 
   void restart() {
     byte[] saved = snapshot();
-    List<Object> before = List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()));
+    List<Object> before = List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()), StateView.hashesOf(machine));
     machine = newMachine();
     assertThatCode(() -> machine.restore(new ByteArrayInputStream(saved))).doesNotThrowAnyException();
     assertThat(snapshot()).isEqualTo(saved);
-    assertThat(List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()))).isEqualTo(before);
+    assertThat(List.of(sizeBytes(), ask(new NamespaceQuery.Summarize()), StateView.hashesOf(machine))).isEqualTo(before);
   }
 
   byte[] snapshot() {

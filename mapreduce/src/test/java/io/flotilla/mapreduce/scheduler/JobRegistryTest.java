@@ -10,11 +10,13 @@ import io.flotilla.mapreduce.job.InputRange.KeyRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobRefusedException.Reason;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.JobStatus;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskId.Phase;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.RecordStateMachine.Outcome;
+import io.flotilla.raft.machine.StateView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -150,6 +152,20 @@ class JobRegistryTest {
       assertThat(LogReply.CODEC.decode(reply)).as("%d bytes", length).isInstanceOf(LogReply.Malformed.class);
     }
     assertThat(JobRegistry.CODEC.decode(machine.query(new byte[0]).orElseThrow())).isEqualTo(JobRegistry.EMPTY);
+  }
+
+  @Test
+  void theLocaleOfASummaryDoesNotCountInACheck() throws IOException {
+    assertThat(hashesWith("job-1/m-00007")).isEqualTo(hashesWith("job-1/m-٠٠٠٠٧")).isNotEqualTo(hashesWith("job-1/m-00008"));
+  }
+
+  private static Map<String, String> hashesWith(String task) throws IOException {
+    PhaseSummary phase = new PhaseSummary(1, 1, 0, 0, Counters.NONE, List.of(new JobStatus.SlowTask(task, "n1", 1, 1)),
+        List.of(new JobStatus.BadRecord(task, AT, "boom")));
+    JobRecord job = new JobRecord(1, "r1", SPEC, 0, new Stage.Ended(JobResult.SUCCEEDED, phase, phase, 1));
+    JobsStateMachine machine = new JobsStateMachine();
+    machine.restore(new ByteArrayInputStream(JobRegistry.CODEC.encode(new JobRegistry(1, "n1", 1, new TreeMap<>(Map.of(1L, job))))));
+    return StateView.hashesOf(machine);
   }
 
   private static byte[] bytes(SnapshotContent content) throws IOException {

@@ -46,6 +46,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -60,6 +61,7 @@ public final class Simulation implements AutoCloseable {
   private static final String GROUP = "g1";
   static final String SERVICE = service(GROUP);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+  private static final Duration LAST_COMMAND_LIMIT = Duration.ofSeconds(20);
 
   private final World world;
   private int peers = 3;
@@ -182,7 +184,18 @@ public final class Simulation implements AutoCloseable {
     bootstrap = Membership.ofVoters(voters);
     client = new ReplicaClient(this, machines.get() instanceof RecordingMachine);
     nodes.values().forEach(Node::start);
+    world.finalChecks().add(this::compareMembers);
     return this;
+  }
+
+  /** A group without nodes around it has no real check. */
+  private void compareMembers() {
+    runUntil(_ -> converged() && membersWithData().map(watch::appliedPosition).distinct().count() == 1, LAST_COMMAND_LIMIT);
+    membersWithData().forEach(watch.hashes()::compare);
+  }
+
+  private Stream<PeerId> membersWithData() {
+    return leader().flatMap(this::state).orElseThrow().membership().members().stream().filter(member -> !member.isWitness());
   }
 
   /** Merges configurations only if there are lines to add, because a merge takes longer than many runs. */

@@ -57,6 +57,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -88,6 +89,7 @@ public final class ClusterSimulation {
   private boolean controlsAccess;
   private Function<NodeContext, ? extends Service> jobs = _ -> NO_JOBS;
   private final List<Function<NodeContext, ? extends Service>> moreServices = new ArrayList<>();
+  private final Map<String, UnaryOperator<StateMachine>> faults = new TreeMap<>();
   private final Map<String, Started> started = new TreeMap<>();
   private final Map<String, String> written = new LinkedHashMap<>();
 
@@ -98,6 +100,7 @@ public final class ClusterSimulation {
     this.storeGroups = storeGroups;
     laws = new ClusterLaws(world);
     config = world.kernel().system().settings().config();
+    world.finalChecks().add(() -> new FinalCheck(world, this, started.keySet().stream().map(world::node).toList()).run());
   }
 
   /** Creates a cluster that n1 to n{@code initial} will found, and {@code others} more nodes that may join it. No node is started yet. */
@@ -142,6 +145,16 @@ public final class ClusterSimulation {
   public ClusterSimulation with(Function<NodeContext, ? extends Service> service) {
     moreServices.add(service);
     return this;
+  }
+
+  /** Wraps the state machines that this node creates from now on. The laws see only the commands and replies of the wrappers. */
+  public ClusterSimulation withFaultyMachines(String node, UnaryOperator<StateMachine> wrap) {
+    faults.put(node, wrap);
+    return this;
+  }
+
+  StateMachine maybeFaulty(String node, StateMachine machine) {
+    return faults.getOrDefault(node, UnaryOperator.identity()).apply(machine);
   }
 
   /** Lets the nodes keep a copy of the access list. Call this before the first node starts. */

@@ -205,7 +205,7 @@ final class SimulatedPlatform implements Platform {
 
   @Override
   public StateMachine withLevels(String groupId, long generation, StateMachine bare) {
-    StateMachine observed = laws.around(groupId, generation, bare);
+    StateMachine observed = laws.around(groupId, generation, cluster.maybeFaulty(machine.id(), bare));
     StateMachine leveled = program.isOfFirstLevel() ? observed : Platform.super.withLevels(groupId, generation, observed);
     return laws.levels().around(leveled, groupId, ClusterLaws.logOf(groupId, generation), program, folder);
   }

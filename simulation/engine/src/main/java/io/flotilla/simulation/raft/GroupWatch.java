@@ -39,6 +39,7 @@ public final class GroupWatch {
 
   private final World world;
   private final String group;
+  private final SameHashes hashes;
   private final Map<PeerId, RaftState> states = new TreeMap<>();
   private final Map<Place, Long> positions = new HashMap<>();
   private final Map<Long, byte[]> commands = new HashMap<>();
@@ -54,6 +55,7 @@ public final class GroupWatch {
     this.group = group;
     this.world = world;
     this.laws = laws;
+    hashes = new SameHashes(world, group);
     positions.put(new Place(0, 0), 0L);
   }
 
@@ -156,6 +158,10 @@ public final class GroupWatch {
   }
 
   // State machines
+
+  public SameHashes hashes() {
+    return hashes;
+  }
 
   void onMachine(PeerId peer, long index, long position, long digest) {
     appliedPositions.put(peer, position);

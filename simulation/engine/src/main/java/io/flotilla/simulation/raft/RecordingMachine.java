@@ -2,6 +2,7 @@ package io.flotilla.simulation.raft;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.StateParts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -69,6 +70,11 @@ public final class RecordingMachine implements StateMachine {
       commands.add(command);
       sizeBytes += command.length;
     }
+  }
+
+  @Override
+  public void offerForCheck(StateParts parts) {
+    parts.add("commands", snapshot());
   }
 
   @Override

@@ -26,6 +26,9 @@ public final class WatchedMachine implements StateMachine {
   /** {@link BoundedHeap} adds up all unapplied entries, so it is checked only at some indexes. */
   private static final int HEAP_STRIDE = 8;
 
+  /** {@link SameHashes} reads the whole state. It is also checked at both ends of each snapshot. */
+  private static final int HASH_STRIDE = 16;
+
   private final StateMachine machine;
   private final PeerId peer;
   private final GroupWatch watch;
@@ -40,6 +43,12 @@ public final class WatchedMachine implements StateMachine {
     this.watch = watch;
     this.settings = settings;
     watch.onMachine(peer, 0, 0, 0);
+    watch.hashes().onCreated(peer, this);
+  }
+
+  /** That of the latest command. */
+  long index() {
+    return index;
   }
 
   @Override
@@ -51,6 +60,9 @@ public final class WatchedMachine implements StateMachine {
     watch.onApplied(peer, index, position, command, digest);
     if (index % HEAP_STRIDE == 0) {
       spilling().map(Spilling::usage).filter(Spilling.Usage::isOnDisk).ifPresent(records -> watch.onRecords(peer, index, records, settings));
+    }
+    if (index % HASH_STRIDE == 0) {
+      watch.hashes().compare(peer, this);
     }
     return result;
   }
@@ -78,6 +90,7 @@ public final class WatchedMachine implements StateMachine {
 
   @Override
   public SnapshotContent snapshot() {
+    watch.hashes().compare(peer, this);
     SnapshotContent content = machine.snapshot();
     long ofIndex = index;
     long ofPosition = position;
@@ -100,6 +113,7 @@ public final class WatchedMachine implements StateMachine {
     digest = header.readLong();
     machine.restore(content);
     watch.onMachine(peer, index, position, digest);
+    watch.hashes().compare(peer, this);
   }
 
   @Override

@@ -45,6 +45,7 @@ public final class World implements AutoCloseable {
   private final Trace trace;
   private final Network network;
   private final RecordLimits recordLimits;
+  private final FinalChecks finalChecks = new FinalChecks();
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Set<Integer> witnesses = new HashSet<>();
   private final List<Runnable> afterStep = new ArrayList<>();
@@ -106,6 +107,10 @@ public final class World implements AutoCloseable {
 
   public Network network() {
     return network;
+  }
+
+  public FinalChecks finalChecks() {
+    return finalChecks;
   }
 
   public RecordLimits recordLimits() {

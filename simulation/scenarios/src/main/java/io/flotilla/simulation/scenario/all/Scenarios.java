@@ -54,6 +54,7 @@ import io.flotilla.simulation.scenario.raft.WitnessScenarios;
 import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
 import io.flotilla.simulation.scenario.records.SpillScenarios;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
+import io.flotilla.simulation.scenario.restore.ChangedValues;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.QueueScenarios;
@@ -81,7 +82,7 @@ public final class Scenarios {
       MapReduceScenarios.all(),
       RangeScenarios.all(), CheckScenarios.all(),
       WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(), RegisterScenarios.all(),
-      SpillScenarios.all(), ClusterSpillScenarios.all(),
+      SpillScenarios.all(), ClusterSpillScenarios.all(), ChangedValues.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
       CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all(), FileScenarios.all(), EtcdScenarios.all())

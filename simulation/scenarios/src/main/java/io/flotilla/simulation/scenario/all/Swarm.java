@@ -43,7 +43,7 @@ public final class Swarm {
 
   private Swarm() {}
 
-  /** In each of them, some nodes keep the records of their stores on disk. */
+  /** In each of them, some nodes keep the records of their stores on disk. Each ends with a consistency check. */
   public static List<Scenario> all() {
     return inMemory().stream().map(Swarm::withRecordsOnDisk).toList();
   }
@@ -51,7 +51,10 @@ public final class Swarm {
   private static Scenario withRecordsOnDisk(Scenario swarm) {
     return new Scenario(swarm.id(), swarm.title(), world -> {
       world.recordLimits().mix();
+      world.finalChecks().turnOn();
       swarm.play().accept(world);
+      NoLeftovers.expect(world); // First, because the checks start nodes and cause snapshots.
+      world.finalChecks().run();
       NoLeftovers.expect(world);
     });
   }

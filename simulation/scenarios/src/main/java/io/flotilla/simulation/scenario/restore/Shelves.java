@@ -61,7 +61,7 @@ record Shelves(FullCluster home) {
     return List.of(registers(), machine(), files(), names(), tree(), etcd(), keys());
   }
 
-  private Shelf keys() {
+  Shelf keys() {
     return new Shelf("keys", true,
         (node, name, text) -> expect(client(node).put(name, bytesOf(text)), KvReply.Written.class::isInstance),
         (node, name) -> expect(client(node).execute(new KvRequest.Delete(Key.of(name), KvRequest.Condition.ALWAYS)),
@@ -75,7 +75,7 @@ record Shelves(FullCluster home) {
   }
 
   /** The text is the prefix that the name may read. */
-  private Shelf names() {
+  Shelf names() {
     return new Shelf("names", true,
         (node, name, text) -> change(node, list -> list.withName(name, new Permissions(List.of(text), List.of(), false, false, false))),
         (node, name) -> change(node, list -> list.withoutName(name)),
@@ -111,7 +111,7 @@ record Shelves(FullCluster home) {
             .thenApply(result -> textOf(((MachineClient.Result.Replied) result).reply()).filter(text -> !text.isEmpty())));
   }
 
-  private Shelf tree() {
+  Shelf tree() {
     return new Shelf(Parts.TREE, true,
         (node, name, text) -> expect(writesAt(node).create("/" + name, bytesOf(text)), isDone -> isDone),
         (node, name) -> expect(writesAt(node).delete("/" + name), isDone -> isDone),
@@ -127,7 +127,7 @@ record Shelves(FullCluster home) {
     return new DirectWrites(treeAt(node), home.world.random().nextLong());
   }
 
-  private Shelf etcd() {
+  Shelf etcd() {
     return new Shelf(Parts.ETCD, true,
         (node, name, text) -> write(node, new Operation.Put(bytesOf(name), bytesOf(text), 0, false, false, true)),
         (node, name) -> write(node, new Operation.Delete(KeySpan.only(bytesOf(name)))),
