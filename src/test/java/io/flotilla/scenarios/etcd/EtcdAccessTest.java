@@ -76,6 +76,8 @@ class EtcdAccessTest {
           until [ "$(status "Bearer $writer" /metrics)" = 200 ]; do sleep 1; done
           status '' /metrics
           status "$writer" /v3/maintenance/transfer-leadership -d '{}'
+          status "$writer" /v3/maintenance/hashkv -d '{}'
+          status "$admin" /v3/maintenance/hashkv -d '{}'
           etcdctl --user "app:$writer" snapshot save a.db 2>&1 | tail -n 1 | grep -o 'permission denied'
           etcdctl --user "root:$admin" snapshot save a.db 2> /dev/null
           status "%s" /v3/maintenance/defragment -d '{}'
@@ -84,7 +86,7 @@ class EtcdAccessTest {
           """.formatted(admin, writer, reader));
 
       assertThat(result.out().lines()).as(result.err())
-          .containsExactly("401", "403", "permission denied", "Snapshot saved at a.db", "200", "401", "429", "200");
+          .containsExactly("401", "403", "403", "200", "permission denied", "Snapshot saved at a.db", "200", "401", "429", "200");
       Path file = cluster.nodes().folder().resolve("logs/n1.log");
       Await.until("the last refusal is logged", () -> Files.readString(file).contains("\"status\":429"));
       String log = Files.readString(file).replaceAll("\"token\":\"[^\"]*\",", "").replace('"', '\'');

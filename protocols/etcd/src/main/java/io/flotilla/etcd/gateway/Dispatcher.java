@@ -17,6 +17,7 @@ import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
+import io.flotilla.etcd.wire.ClusterMessages.HashKvRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
 import io.flotilla.etcd.wire.ClusterMessages.SnapshotRequest;
@@ -171,6 +172,7 @@ final class Dispatcher {
       case StatusRequest _               -> cluster.status(call).thenCompose(call::finish);
       case AlarmRequest alarm            -> cluster.alarm(call, alarm).thenCompose(call::finish);
       case DefragmentRequest _           -> maintenance.defragment(call).thenCompose(call::finish);
+      case HashKvRequest hash            -> maintenance.hash(call, hash).thenCompose(call::finish);
       case SnapshotRequest _             -> maintenance.snapshot(call);
       case MoveLeaderRequest move        -> maintenance.moveLeader(call, move).thenCompose(call::finish);
       case HealthCheckRequest check      -> cluster.health(call, check);

@@ -10,6 +10,7 @@ import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.etcd.store.EtcdCommand.SweepNow;
 import io.flotilla.etcd.store.EtcdReply.State;
+import io.flotilla.etcd.wire.ClusterMessages.HashKvRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
@@ -21,7 +22,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The operators' calls: snapshots, defragmentation, and the transfer of the leadership. */
+/** The operators' calls: snapshots, hashes, defragmentation, and the transfer of the leadership. */
 final class MaintenanceCalls {
   private static final EtcdError BUSY =
       EtcdError.ofFlotilla(Code.UNAVAILABLE, "this node is already sending a snapshot; try again later, or use another node");
@@ -29,6 +30,7 @@ final class MaintenanceCalls {
   private final GatewayContext context;
   private final Path spoolFolder;
   private Optional<SnapshotTransfer> snapshot = Optional.empty();
+  private CompletionStage<?> latestHash = completedFuture(null);
 
   MaintenanceCalls(GatewayContext context, Path spoolFolder) {
     this.context = context;
@@ -47,6 +49,14 @@ final class MaintenanceCalls {
 
   void onTick(long nowNanos) {
     snapshot.ifPresent(transfer -> transfer.onTick(nowNanos));
+  }
+
+  /** One hash runs at a time, so all of them together hold one page. */
+  CompletionStage<Body> hash(Call call, HashKvRequest request) {
+    context.access.admitOperator(call, Permissions::admin);
+    CompletionStage<Body> response = latestHash.thenCompose(_ -> new KeyHash(context, call).upTo(request.revision()));
+    latestHash = context.self.adopt(response.handle((_, _) -> null));
+    return response;
   }
 
   /** Finishes the latest compaction, and frees its space. As in etcd, that concerns only this node's disk. */

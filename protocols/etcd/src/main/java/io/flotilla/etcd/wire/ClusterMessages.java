@@ -39,6 +39,11 @@ public final class ClusterMessages {
       @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse,
       @Field(value = 12, name = "dbSizeQuota") long dbSizeQuota) {}
 
+  public record HashKvRequest(@Field(1) long revision) implements Request {}
+
+  public record HashKvResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, has32Bits = true) long hash,
+      @Field(3) long compactRevision, @Field(4) long hashRevision) {}
+
   public record SnapshotRequest() implements Request {}
 
   public record SnapshotResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) long remainingBytes, @Field(3) byte[] blob) {}

@@ -18,4 +18,7 @@ import java.lang.annotation.Target;
 
   /** The name in the protocol, unless it is the component's name with underscores. */
   String name() default "";
+
+  /** JSON has such a number without quotes. */
+  boolean has32Bits() default false;
 }

@@ -102,7 +102,7 @@ public final class JsonOutput {
   private void writeValue(Schema.Slot slot) {
     long number = ProtobufReader.readVarint(in);
     switch (slot.kind()) {
-      case NUMBER -> write("\"" + number + "\"");
+      case NUMBER -> write(slot.has32Bits() ? Long.toString(number) : "\"" + number + "\"");
       case FLAG -> write(Boolean.toString(number != 0));
       case ENUM -> write("\"" + slot.constantOf(number) + "\"");
       case TEXT -> write(quoted(new String(ProtobufReader.readBytes(in, number), UTF_8)));

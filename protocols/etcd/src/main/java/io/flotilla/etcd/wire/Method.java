@@ -7,6 +7,8 @@ import io.flotilla.etcd.wire.ClusterMessages.AuthStatusResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateResponse;
 import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
+import io.flotilla.etcd.wire.ClusterMessages.HashKvRequest;
+import io.flotilla.etcd.wire.ClusterMessages.HashKvResponse;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListResponse;
 import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
@@ -79,6 +81,7 @@ public enum Method {
   STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", StatusRequest.class, StatusResponse.class),
   ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, AlarmResponse.class),
   DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", DefragmentRequest.class, Done.class),
+  HASH_KV("etcdserverpb.Maintenance/HashKV", "maintenance/hashkv", HashKvRequest.class, HashKvResponse.class),
   SNAPSHOT("etcdserverpb.Maintenance/Snapshot", "maintenance/snapshot", SnapshotRequest.class, SnapshotResponse.class),
   MOVE_LEADER("etcdserverpb.Maintenance/MoveLeader", "maintenance/transfer-leadership", MoveLeaderRequest.class, Done.class),
   AUTHENTICATE("etcdserverpb.Auth/Authenticate", "auth/authenticate", AuthenticateRequest.class,

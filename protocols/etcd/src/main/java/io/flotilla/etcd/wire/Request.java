@@ -9,4 +9,5 @@ public sealed interface Request permits KvMessages.KeyRequest, KvMessages.Compac
     LockMessages.LeaderRequest, LockMessages.ObserveRequest, LockMessages.ResignRequest,
     ClusterMessages.MemberListRequest, ClusterMessages.StatusRequest, ClusterMessages.AlarmRequest,
     ClusterMessages.DefragmentRequest, ClusterMessages.AuthenticateRequest, ClusterMessages.AuthStatusRequest,
-    ClusterMessages.SnapshotRequest, ClusterMessages.MoveLeaderRequest, HealthMessages.HealthCheckRequest {}
+    ClusterMessages.SnapshotRequest, ClusterMessages.MoveLeaderRequest, ClusterMessages.HashKvRequest,
+    HealthMessages.HealthCheckRequest {}

@@ -33,7 +33,7 @@ final class Schema {
    * @param constants those of an enum
    */
   record Slot(int index, int number, String name, Kind kind, boolean isRepeated, Class<?> type, List<?> constants,
-      MethodHandle accessor) {
+      MethodHandle accessor, boolean has32Bits) {
     /** Whether a value is a varint. Otherwise it is a length, followed by bytes. */
     boolean isVarint() {
       return kind == Kind.NUMBER || kind == Kind.FLAG || kind == Kind.ENUM;
@@ -102,7 +102,7 @@ final class Schema {
     MethodHandle accessor = MethodHandles.publicLookup().unreflect(component.getAccessor())
         .asType(MethodType.methodType(Object.class, Object.class));
     return new Slot(index, field.value(), name, kindOf(type), component.getType() == List.class, type,
-        type.isEnum() ? List.of(type.getEnumConstants()) : List.of(), accessor);
+        type.isEnum() ? List.of(type.getEnumConstants()) : List.of(), accessor, field.has32Bits());
   }
 
   private static Kind kindOf(Class<?> type) {

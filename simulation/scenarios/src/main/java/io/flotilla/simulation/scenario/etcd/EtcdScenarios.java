@@ -26,7 +26,8 @@ public final class EtcdScenarios {
         new Scenario("ET15", "MovedEtcdLeader", OperatorScenarios::movedLeader),
         new Scenario("ET16", "DescendingRanges", KeyScenarios::descendingRanges),
         new Scenario("ET17", "LargeDeletionAtTheFloor", KeyScenarios::largeDeletionAtTheFloor),
-        new Scenario("ET18", "LeaseOfAnotherUser", world -> new ForeignLeaseScenario(world).play()));
+        new Scenario("ET18", "LeaseOfAnotherUser", world -> new ForeignLeaseScenario(world).play()),
+        new Scenario("ET19", "HashOfOwnReplica", world -> new HashScenario(world).play()));
   }
 
   public static Scenario swarm() {

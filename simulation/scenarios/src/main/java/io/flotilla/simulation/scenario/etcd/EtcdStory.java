@@ -91,16 +91,10 @@ final class EtcdStory {
   }
 
   /** A bug must not hide behind the error that its client gets. */
-  private final class GatewayWatch implements GatewayEvents {
-    private final String node;
-
-    GatewayWatch(String node) {
-      this.node = node;
-    }
-
+  record GatewayWatch(World world, Runnable onLeaderLost) implements GatewayEvents {
     @Override
     public void leaderLost() {
-      leaderlessNanos.put(node, world.nowNanos());
+      onLeaderLost.run();
     }
 
     @Override
@@ -113,7 +107,8 @@ final class EtcdStory {
   }
 
   private Service startService(NodeContext context, PageLimits limits, Access access) {
-    Gateway gateway = new Gateway(context, settings, access, new GatewayWatch(context.self().id()), SPOOL);
+    GatewayWatch watch = new GatewayWatch(world, () -> leaderlessNanos.put(context.self().id(), world.nowNanos()));
+    Gateway gateway = new Gateway(context, settings, access, watch, SPOOL);
     gateways.put(context.self().id(), gateway);
     EtcdService service = EtcdService.withGateway(context, gateway, "http://" + context.self().id(), limits);
     return new Service() {
