@@ -205,7 +205,7 @@ final class BatchRun {
     }
     KvReply reply = records.apply(put, Optional.of(lease), maxValueBytes);
     return records.store().keysOf(lease).size() > KvLimits.MAX_LEASE_KEYS
-        ? new KvReply.Conflict("a lease can bind at most %d keys".formatted(KvLimits.MAX_LEASE_KEYS)) : reply;
+        ? new KvReply.Conflict("a lease can bind at most %s keys".formatted(KvLimits.MAX_LEASE_KEYS)) : reply;
   }
 
   private KvReply putWithNewLease(KvRequest.Put put, Lifetime.Ttl ttl) {

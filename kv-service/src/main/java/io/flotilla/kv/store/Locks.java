@@ -31,7 +31,7 @@ final class Locks {
     }
     NavigableSet<Place> places = placesOf(join.lock());
     if (!places.isEmpty() && places.first().permits() != join.permits()) {
-      return new KvReply.Conflict("the lock '%s' is in use with permits = %d, not %d".formatted(join.lock(), places.first().permits(), join.permits()));
+      return new KvReply.Conflict("the lock '%s' is in use with permits = %s, not %s".formatted(join.lock(), places.first().permits(), join.permits()));
     }
     if (known.flatMap(lease -> lease.placeIn(join.lock())).isPresent()) {
       return placeOf(known.get(), join.lock());
@@ -45,7 +45,7 @@ final class Locks {
 
   private KvReply enter(KvRequest.Join join, StoredLease lease) {
     if (lease.places().size() >= KvLimits.MAX_LEASE_LOCKS) {
-      return new KvReply.Conflict("a lease can hold or wait for at most %d locks".formatted(KvLimits.MAX_LEASE_LOCKS));
+      return new KvReply.Conflict("a lease can hold or wait for at most %s locks".formatted(KvLimits.MAX_LEASE_LOCKS));
     }
     NavigableSet<Place> places = placesOf(join.lock());
     long ticket = places.isEmpty() ? 0 : places.last().ticket() + 1;
