@@ -43,7 +43,7 @@ class MachineUpgradeTest {
   }
 
   @Test
-  void versionsKeepTheReplicasEqualAndWithoutThemACheckNamesTheOldOne() throws Exception {
+  void versionsKeepTheReplicasEqualAndWithoutThemACheckQuarantinesTheOldOne() throws Exception {
     IDS.forEach(id -> ports.put(id, Nodes.freePort()));
     IDS.forEach(id -> run(id, id.equals("n3") ? 1 : 2));
     nodes.values().forEach(node -> node.awaitReady(Nodes.LIMIT));
@@ -59,6 +59,8 @@ class MachineUpgradeTest {
 
     Nodes.await(() -> new ObjectMapper().readTree(Nodes.send(nodes.get("n1"), "GET", "/v1/checks").body())
         .findPath("minority").toString(), "[\"n3\"]");
+    awaitReasonOfN3("quarantined");
+    assertThat(Counter.countIn(careless.query(new byte[0]).join())).isEqualTo(150);
   }
 
   private void upgradeWithVersions() throws Exception {
