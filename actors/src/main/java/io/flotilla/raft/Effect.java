@@ -80,6 +80,21 @@ public sealed interface Effect {
 
   record TransferEnded(long requestId, ChangeOutcome outcome) implements Effect {}
 
+  /** A voter has forgotten entries that it had acknowledged. Operators must learn of it. */
+  sealed interface LogAlarm extends Effect {}
+
+  /** The leader's entry at {@code index} does not fit a committed entry. Take no more steps, and quarantine this replica. */
+  record LogContradicted(PeerId leaderId, long index, long term, long committedIndex, long committedTerm) implements LogAlarm {}
+
+  /** The follower no longer has the log up to {@code matchIndex}. Reported once. */
+  record LogLost(PeerId follower, long matchIndex) implements LogAlarm {}
+
+  /** Have the follower quarantined, after {@link LogLost}. Repeated until it stops. */
+  record QuarantineFollower(PeerId follower, long matchIndex) implements LogAlarm {}
+
+  /** The follower still runs, so the leader sends it the lost entries again. */
+  record LogResent(PeerId follower) implements LogAlarm {}
+
   /** The result of a membership change or a leadership transfer. */
   sealed interface ChangeOutcome {
     record Done() implements ChangeOutcome {}

@@ -12,6 +12,10 @@ final class Following {
   // AppendEntries
 
   static Step onAppendEntries(RaftState state, RaftMessage.AppendEntries append, long nowNanos) {
+    Optional<Effect.LogContradicted> contradiction = Contradictions.in(state, append);
+    if (contradiction.isPresent()) {
+      return Step.to(state, contradiction.get());
+    }
     return hearLeader(state, append.leaderId(), append.timeMillis(), append.leaderCommit(), nowNanos).then(next -> {
       if (next.isStalled()) {
         return onAppendWhileStalled(next, append);
@@ -144,6 +148,10 @@ final class Following {
   // InstallSnapshot
 
   static Step onInstallSnapshot(RaftState state, RaftMessage.InstallSnapshot chunk, long nowNanos) {
+    Optional<Effect.LogContradicted> contradiction = Contradictions.in(state, chunk);
+    if (contradiction.isPresent()) {
+      return Step.to(state, contradiction.get());
+    }
     return hearLeader(state, chunk.leaderId(), chunk.timeMillis(), chunk.lastIncludedIndex(), nowNanos).then(next -> {
       if (isInstalling(next) || next.isStalled()) {
         return Step.to(next);

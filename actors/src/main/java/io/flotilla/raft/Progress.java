@@ -27,7 +27,17 @@ import java.util.List;
  * @param pace limits the unanswered bytes in every mode
  */
 public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowledgedRound, long lastHeardNanos,
-    long lastAdvancedNanos, Pace pace) {
+    long lastAdvancedNanos, Pace pace, Trust trust) {
+
+  /** Whether the follower still has the log up to {@code matchIndex}. {@link LostLogs} has the rules. */
+  public sealed interface Trust {
+    /** The leader's round when {@code matchIndex} last rose, or when the loss was noticed. */
+    long round();
+
+    record Intact(long round) implements Trust {}
+
+    record Lost(long round, long sinceNanos) implements Trust {}
+  }
 
   /** How the leader sends to a follower. */
   public sealed interface Mode {
@@ -66,7 +76,7 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
 
   /** A follower about which a new leader knows nothing (Figure 2: {@code nextIndex} is the leader's last index plus one). */
   static Progress unknown(long nextIndex, long nowNanos) {
-    return new Progress(0, nextIndex, new Mode.Probing(false), 0, nowNanos, nowNanos, Pace.FIRST);
+    return new Progress(0, nextIndex, new Mode.Probing(false), 0, nowNanos, nowNanos, Pace.FIRST, new Trust.Intact(RaftMessage.NO_ROUND));
   }
 
   /** Whether the follower has unanswered appends in normal replication. */
@@ -75,24 +85,28 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
   }
 
   private Progress withMode(Mode newMode) {
-    return new Progress(matchIndex, nextIndex, newMode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace);
+    return new Progress(matchIndex, nextIndex, newMode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace, trust);
   }
 
   private Progress withNextIndex(long index) {
-    return new Progress(matchIndex, index, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace);
+    return new Progress(matchIndex, index, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace, trust);
   }
 
   private Progress withLastAdvanced(long nowNanos) {
-    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, nowNanos, pace);
+    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, nowNanos, pace, trust);
   }
 
   Progress withPace(Pace newPace) {
-    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, newPace);
+    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, newPace, trust);
+  }
+
+  Progress withTrust(Trust newTrust) {
+    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace, newTrust);
   }
 
   /** The follower answered, which confirms the leadership of this term as of {@code round}. */
   Progress heard(long round, long nowNanos) {
-    return new Progress(matchIndex, nextIndex, mode, Math.max(acknowledgedRound, round), nowNanos, lastAdvancedNanos, pace);
+    return new Progress(matchIndex, nextIndex, mode, Math.max(acknowledgedRound, round), nowNanos, lastAdvancedNanos, pace, trust);
   }
 
   /** The follower holds the log at least up to {@code index}. Answers may arrive late and out of order. */
@@ -107,7 +121,7 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
         index >= snapshotting.lastIncludedIndex ? new Mode.Replicating(List.of()) : snapshotting;
     };
     return new Progress(match, Math.max(nextIndex, match + 1), next, acknowledgedRound, lastHeardNanos,
-        match > matchIndex ? nowNanos : lastAdvancedNanos, pace);
+        match > matchIndex ? nowNanos : lastAdvancedNanos, pace, trust);
   }
 
   private static List<Long> after(long match, List<Long> inFlight) {

@@ -180,8 +180,8 @@ final class Replication {
   }
 
   /**
-   * Sends an empty append to each of these followers. It starts where the logs are known to match, so it is never refused, even if messages are
-   * reordered.
+   * Sends an empty append to each of these followers. It starts where the logs are known to match, so it is refused only by a follower that has
+   * lost its log, even if messages are reordered.
    */
   static Step sendHeartbeats(RaftState state, Collection<PeerId> receivers) {
     List<Effect> sends = new ArrayList<>();
@@ -255,7 +255,8 @@ final class Replication {
     Pace pace = known.get().pace().answered(accepted.matchIndex(), nowNanos, state.settings());
     Progress progress = outOfSnapshot(state.log(),
         known.get().withPace(pace).heard(accepted.round(), nowNanos).matched(accepted.matchIndex(), nowNanos));
-    return Step.to(withFollower(Stalls.withAnswer(state, accepted, nowNanos), accepted.followerId(), progress))
+    Progress trusted = LostLogs.afterAnswer(state, known.get(), progress);
+    return Step.to(withFollower(Stalls.withAnswer(state, accepted, nowNanos), accepted.followerId(), trusted))
         .then(next -> Reads.maybeConfirm(next, nowNanos))
         .then(next -> maybeCommit(next, nowNanos))
         .then(next -> sendIfDue(next, accepted.followerId(), nowNanos))
@@ -277,6 +278,10 @@ final class Replication {
       return Step.to(state);
     }
     Progress heard = known.get().heard(refused.round(), nowNanos);
+    if (LostLogs.isProvenBy(refused, heard)) {
+      return Reads.maybeConfirm(withFollower(state, refused.followerId(), heard), nowNanos)
+          .then(next -> LostLogs.onProof(next, refused.followerId(), nowNanos));
+    }
     boolean current = refused.prevLogIndex() > heard.matchIndex() && switch (heard.mode()) {
       case Progress.Mode.Probing _ -> refused.prevLogIndex() == heard.nextIndex() - 1;   // otherwise this answers an older probe
       case Progress.Mode.Replicating _, Progress.Mode.ReadingJournal _ -> true;

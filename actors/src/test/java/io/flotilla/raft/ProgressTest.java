@@ -12,7 +12,7 @@ class ProgressTest {
 
   @Test
   void aNewLeaderFirstProbesAtTheEndOfItsLog() {
-    assertThat(unknown).isEqualTo(new Progress(0, 10, new Mode.Probing(false), 0, 1, 1, Pace.FIRST));
+    assertThat(unknown).isEqualTo(new Progress(0, 10, new Mode.Probing(false), 0, 1, 1, Pace.FIRST, unknown.trust()));
   }
 
   @Test
@@ -23,7 +23,7 @@ class ProgressTest {
 
   @Test
   void anAcceptedProbeBeginsReplication() {
-    assertThat(unknown.sent(12, 2).matched(12, 3)).isEqualTo(new Progress(12, 13, new Mode.Replicating(List.of()), 0, 1, 3, Pace.FIRST));
+    assertThat(unknown.sent(12, 2).matched(12, 3)).isEqualTo(new Progress(12, 13, new Mode.Replicating(List.of()), 0, 1, 3, Pace.FIRST, unknown.trust()));
   }
 
   @Test
@@ -54,7 +54,7 @@ class ProgressTest {
 
   @Test
   void aProbeStartsAfterTheLastMatchingEntry() {
-    assertThat(unknown.matched(12, 2).probing(3)).isEqualTo(new Progress(12, 13, new Mode.Probing(false), 0, 1, 2, Pace.FIRST));
+    assertThat(unknown.matched(12, 2).probing(3)).isEqualTo(new Progress(12, 13, new Mode.Probing(false), 0, 1, 2, Pace.FIRST, unknown.trust()));
   }
 
   @Test
@@ -67,6 +67,6 @@ class ProgressTest {
 
   @Test
   void theAcknowledgedRoundNeverDecreases() {
-    assertThat(unknown.heard(7, 2).heard(3, 3)).isEqualTo(new Progress(0, 10, new Mode.Probing(false), 7, 3, 1, Pace.FIRST));
+    assertThat(unknown.heard(7, 2).heard(3, 3)).isEqualTo(new Progress(0, 10, new Mode.Probing(false), 7, 3, 1, Pace.FIRST, unknown.trust()));
   }
 }

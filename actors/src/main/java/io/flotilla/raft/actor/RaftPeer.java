@@ -118,6 +118,7 @@ public final class RaftPeer {
   private final ReplicaMonitor monitor;
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
   private long nextChangeId;
+  private boolean isContradicted;
 
   /** All entries up to this index have been sent to the state machine's actor. */
   private long handedOverIndex;
@@ -219,7 +220,16 @@ public final class RaftPeer {
       return Behaviors.same();
     }
     monitor.onHeard(received.message().from(), received.hasRoom());
-    return advance(state, new Input.Received(pushBack.filter(received.message())));
+    RaftState next = step(state, new Input.Received(pushBack.filter(received.message())));
+    return isContradicted ? awaitingQuarantine() : running(next);
+  }
+
+  /** The node stops this actor once the mark is durable. A snapshot must not replace the log before that. */
+  private Behavior<Command> awaitingQuarantine() {
+    return Behaviors.receive((_, command) -> {
+      refuse(command, replica, "stopped", context.getLog());
+      return Behaviors.same();
+    }, (_, signal) -> onSignal(signal));
   }
 
   private Behavior<Command> advance(RaftState state, Input input) {
@@ -270,6 +280,7 @@ public final class RaftPeer {
       case Effect.ReadReady(var readIds, var readIndex) -> query(readIds, readIndex);
       case Effect.ReadRefused(var readIds, _) -> reads.onRefused(readIds);
       case Effect.RoleChanged changed -> onRoleChanged(next, changed);
+      case Effect.LogAlarm found -> onLogAlarm(found);
       case Effect.StoreSnapshotChunk(var chunk) -> snapshots.store(chunk);
       case Effect.InstallSnapshot install -> snapshots.open(install);
       case Effect.MembershipChangeEnded(var requestId, var outcome) -> changes.remove(requestId).tell(outcome);
@@ -313,6 +324,11 @@ public final class RaftPeer {
   private void query(List<Long> readIds, long readIndex) {
     check(readIndex <= handedOverIndex, "readIndex %d <= handedOverIndex %d", readIndex, handedOverIndex);
     machine.tell(reads.onReady(readIds));
+  }
+
+  private void onLogAlarm(Effect.LogAlarm found) {
+    isContradicted |= found instanceof Effect.LogContradicted;
+    LogAlarms.raise(found, replica, context.getLog());
   }
 
   private void onRoleChanged(RaftState next, Effect.RoleChanged changed) {

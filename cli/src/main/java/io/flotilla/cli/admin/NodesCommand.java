@@ -82,7 +82,7 @@ public final class NodesCommand {
   }
 
   @Command(name = "repair",
-      description = "Replaces the replicas of a node that has lost its data. Returns once the new ones have caught up. After Ctrl-C, the repair continues.")
+      description = "Replaces a node's lost and quarantined replicas. Returns once the new ones have caught up. After Ctrl-C, the repair continues.")
   void repair(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
     cluster.print(cluster.complete(Request.of("POST", path("nodes", id, "repair"))), id + " has all of its replicas.");
   }

@@ -39,7 +39,7 @@ public interface ClusterAdmin {
   /** Changes a group's membership. Completes once the change is committed and only the new membership is in force. */
   CompletionStage<AdminReply> changeMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners);
 
-  /** Replaces the replicas of a node that has lost its data. Completes once the new voters have caught up. */
+  /** Replaces a node's lost and quarantined replicas. Done once all its replicas have caught up. */
   CompletionStage<AdminReply> repairNode(String node);
 
   /** The status of the replicas on this node, by group. Asks no other node. Replicas that do not reply in time are left out. */
@@ -112,7 +112,7 @@ public interface ClusterAdmin {
    * @param reasons why it is not ready; empty: it is ready
    * @param groupsWithoutLeader the groups whose replicas on this node know no leader
    * @param lacksOnlyLeaders the node has no other reason, and knows the leader of another group. So it is not cut off
-   * @param groupsToRepair the groups whose replicas on this node are lost or damaged
+   * @param groupsToRepair the groups whose replicas on this node are lost, damaged or quarantined
    * @param isRemoved whether the node was removed from the cluster
    */
   record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean lacksOnlyLeaders, List<String> groupsToRepair,

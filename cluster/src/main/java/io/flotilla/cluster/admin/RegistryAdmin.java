@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
@@ -247,10 +248,8 @@ public final class RegistryAdmin implements ClusterAdmin {
   }
 
   private CompletionStage<AdminReply> repairNode(String node, String folderId) {
-    return changes.execute(new RegistryCommand.RepairNode(node, folderId), RegistryChanges.WAIT, registry -> {
-      long left = registry.groupsOn(node).stream().filter(groupId -> !registry.groups().get(groupId).settled()).count();
-      return left == 0 ? new AdminReply.Done() : new AdminReply.InProgress("%d replicas on %s are catching up".formatted(left, node), "nodes/" + node);
-    });
+    long untilNanos = clock.nanos() + RegistryChanges.WAIT.toNanos();
+    return new NodeRepair(node, folderId, changes, levels, health, this::status, new ClientTime(system, clock), untilNanos).run();
   }
 
   @Override

@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * {@link GroupManager} changes them. The public methods are thread-safe, and read only memory.
  */
 public final class QuarantineMarks {
+  /** A repair recognises a failed copy by these words in the condition. */
+  public static final String NO_COPY = "its data cannot be copied";
+
   /** {@code copy} is the folder to which the replica's data was copied after it had stopped. */
   @Since(HealthProtocol.LEVEL)
   record Mark(PeerId replica, String reason, Optional<String> copy) {}
@@ -53,7 +56,7 @@ public final class QuarantineMarks {
   }
 
   private NodeCondition conditionOf(String groupId, Mark mark) {
-    String obstacle = copyFailure.map(cause -> "; its data cannot be copied (%s)".formatted(cause)).orElse("");
+    String obstacle = copyFailure.map(cause -> "; %s (%s)".formatted(NO_COPY, cause)).orElse("");
     return NodeCondition.quarantined(mark.replica().node(), groupId, mark.reason() + obstacle);
   }
 

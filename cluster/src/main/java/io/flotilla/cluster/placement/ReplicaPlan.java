@@ -4,6 +4,7 @@ import io.flotilla.cluster.placement.PlanStep.Action;
 import io.flotilla.cluster.placement.PlanStep.Subject;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
@@ -177,6 +178,9 @@ final class ReplicaPlan {
 
   /** A node can lose a group's code by a restart, just after the planner has chosen it. */
   private boolean mustLeave(GroupEntry group, String node) {
+    if (group.isQuarantinedOn(node)) { // It may have the only copy of some writes, so only an operator removes it.
+      return survey.isIn(node, NodeState.DRAINING);
+    }
     return survey.mustBeEmptied(node) || survey.lacksCode(group.id(), node);
   }
 

@@ -59,6 +59,10 @@ final class ClusterLaws {
     return Optional.ofNullable(groups.get(logOf(group.id(), group.generation())));
   }
 
+  void suspendLawsOfRaft() {
+    groups.values().forEach(GroupWatch::suspendLaws);
+  }
+
   Registry registry() {
     return registry.latest();
   }

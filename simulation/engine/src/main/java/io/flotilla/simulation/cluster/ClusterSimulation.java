@@ -214,6 +214,11 @@ public final class ClusterSimulation {
     return laws.registry();
   }
 
+  /** For a scenario that reverts disks. It applies to the groups that have started. */
+  public void suspendLawsOfRaft() {
+    laws.suspendLawsOfRaft();
+  }
+
   public LevelWatch levels() {
     return laws.levels();
   }

@@ -106,7 +106,7 @@ public interface Law {
         new LeaderCompleteness(), new StateMachineSafety(), new DurablePromises(), new RisingState(),
         new AcknowledgedWritesSurvive(), new LinearizableReads(), new ElectedByMajority(), new UpToDateVotes(),
         new CommitmentOfCurrentTerm(), new DurableCommitment(), new AcknowledgedEntriesStay(), new JointConsensus(),
-        new SettledTerms(), new AnnouncedRoles(), new PreVotes(), new LeaderStickiness(), new ElectionTimers(),
+        new SettledTerms(), new AnnouncedRoles(), new PreVotes(), new LeaderStickiness(), new NoFalseAlarms(), new ElectionTimers(),
         new Heartbeats(), new OnlyConflictsTruncate(), new TruthfulAnswers(), new PromptAnswers(), new Retransmission(),
         new FastBackup(), new CommitmentByLeaders(), new VotersLead(), new SnapshotMembership(), new SnapshotsInOrder(),
         new CaughtUpSuccessors(), new CaughtUpNewcomers(), new CheckQuorum(), new ConfirmedReads(), new FollowersAreMembers(),

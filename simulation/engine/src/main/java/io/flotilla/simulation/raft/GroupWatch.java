@@ -48,6 +48,7 @@ public final class GroupWatch {
   private final IdentityHashMap<byte[], CompletableFuture<Optional<Accepted>>> offered = new IdentityHashMap<>();
   private List<Law> laws;
   private boolean defersBrokenLaws;
+  private boolean allowsOtherCommands;
   private Optional<LawBroken> deferred = Optional.empty();
   private long committedIndex;
 
@@ -170,7 +171,7 @@ public final class GroupWatch {
 
   void onApplied(PeerId peer, long index, long position, byte[] command, long digest) {
     byte[] first = commands.computeIfAbsent(position, _ -> command);
-    if (!Arrays.equals(first, command)) {
+    if (!allowsOtherCommands && !Arrays.equals(first, command)) {
       world.fail(new LawBroken("State Machine Safety", "%s applied another command at position %d".formatted(peer, position)));
     }
     world.trace().fact(digest);
@@ -230,6 +231,12 @@ public final class GroupWatch {
       deferred = Optional.of(broken);
       laws = List.of();   // each law assumes that all laws have held so far
     }
+  }
+
+  /** Ends all checks that assume that disks keep their data. */
+  public void suspendLaws() {
+    laws = List.of();
+    allowsOtherCommands = true;
   }
 
   /** Lets the run continue after a {@link Law} is broken, to show the consequences. Call {@link #throwIfLawBroken} at its end. */

@@ -161,9 +161,6 @@ public final class Disk {
 
   /** Stands for a copy of all replicas, but keeps only the sizes of their journals. */
   public String keepCopy() {
-    if (!hasRoom()) {
-      throw new UncheckedIOException("no room for a copy", new IOException());
-    }
     journals.forEach((id, journal) -> copiedJournalBytes.merge(id, journal.bytes(), Math::max));
     return "a copy on " + name;
   }
@@ -209,6 +206,21 @@ public final class Disk {
       ownRecords.putAll(formerRecords);
       level = formerLevel;
       world.event("the earlier data of %s is back", name);
+    };
+  }
+
+  /** Returns the action that reverts the journals and snapshots to this moment, once, while the node is down. Records must be in memory. */
+  public Runnable takeImage() {
+    Map<String, JournalRecords> formerJournals = new TreeMap<>(journals);
+    formerJournals.replaceAll((_, journal) -> journal.copy());
+    Map<String, TreeMap<Long, SavedSnapshot>> formerSnapshots = new TreeMap<>(snapshots);
+    formerSnapshots.replaceAll((_, saved) -> new TreeMap<>(saved));
+    return () -> {
+      journals.clear();
+      journals.putAll(formerJournals);
+      snapshots.clear();
+      snapshots.putAll(formerSnapshots);
+      world.event("the disk of %s is reverted", name);
     };
   }
 

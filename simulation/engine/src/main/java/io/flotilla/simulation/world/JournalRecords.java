@@ -40,6 +40,15 @@ final class JournalRecords {
     return from > to ? new TreeMap<>() : records.subMap(from, true, to, true);
   }
 
+  JournalRecords copy() {
+    JournalRecords copy = new JournalRecords();
+    copy.records.putAll(records);
+    copy.highestSequenceNr = highestSequenceNr;
+    copy.deletedUpTo = deletedUpTo;
+    copy.bytes = bytes;
+    return copy;
+  }
+
   long bytes() {
     return bytes;
   }

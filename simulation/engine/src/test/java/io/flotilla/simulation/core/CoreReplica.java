@@ -97,7 +97,7 @@ final class CoreReplica {
       case Effect.InstallSnapshot install -> write(new Disk.SaveSnapshot(new Disk.Snapshot(install.lastIncludedIndex(),
           install.lastIncludedTerm(), install.membership(), spool.toByteArray()), true));
       case Effect.SetTimer _, Effect.CancelTimer _, Effect.MembershipChangeEnded _, Effect.TransferEnded _, Effect.Refused _,
-          Effect.ReadRefused _, Effect.RoleChanged _ -> { }
+          Effect.ReadRefused _, Effect.RoleChanged _, Effect.LogAlarm _ -> { }
     }
   }
 

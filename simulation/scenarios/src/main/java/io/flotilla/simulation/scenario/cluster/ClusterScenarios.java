@@ -28,7 +28,12 @@ public final class ClusterScenarios {
         new Scenario("CL3", "NodesComeAndGo", ClusterScenarios::nodesComeAndGo),
         new Scenario("CL4", "OutdatedDesiredMembers", ClusterScenarios::outdatedDesiredMembers),
         new Scenario("CL5", "LateRequests", LateRequests::play),
-        new Scenario("CL6", "DeletedGroup", DeletedGroup::play));
+        new Scenario("CL6", "DeletedGroup", DeletedGroup::play),
+        new Scenario("CL7", "LostLog", RevertedDisks::lostLog),
+        new Scenario("CL8", "NeededFollower", RevertedDisks::neededFollower),
+        new Scenario("CL9", "BeforeTheUpgrade", RevertedDisks::beforeTheUpgrade),
+        new Scenario("CL10", "ContradictedLog", RevertedDisks::contradictedLog),
+        new Scenario("CL11", "RepairWithoutMajority", RevertedDisks::repairWithoutMajority));
   }
 
   /** n2 reads a change of members, and then loses its connection to {@code meta} on n1. The group changes again, and then n2 becomes its leader. */

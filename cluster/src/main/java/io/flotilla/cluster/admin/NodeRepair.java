@@ -1,0 +1,132 @@
+package io.flotilla.cluster.admin;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.health.ClusterHealth;
+import io.flotilla.cluster.health.HealthProtocol;
+import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.cluster.host.QuarantineMarks;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * One request to replace a node's lost and quarantined replicas. It is done only when all replicas of the node work.
+ *
+ * @param statuses asks a replica, by node and group
+ * @param untilNanos a repair that takes longer is reported as in progress
+ */
+record NodeRepair(String node, String folderId, RegistryChanges changes, LevelClient levels, ClusterHealth health,
+    BiFunction<String, String, CompletionStage<Optional<ReplicaStatus>>> statuses, ClientTime time, long untilNanos) {
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+  /** A replica may be starting, or its quarantine may not have reached the registry yet. */
+  private static final int LOOKS_BEFORE_FAILURE = 20;
+  private static final String BY_EMPTY_FOLDER = "stop the node, move its data folder away, start it, and repeat the repair";
+
+  CompletionStage<AdminReply> run() {
+    return attempt(0);
+  }
+
+  private CompletionStage<AdminReply> attempt(int failedLooks) {
+    return andThen(andThen(checkQuarantines(), this::replace), () -> checkReplicas().thenCompose(found -> onLooked(found, failedLooks)));
+  }
+
+  private CompletionStage<AdminReply> onLooked(AdminReply found, int failedLooks) {
+    boolean hasFailed = found instanceof AdminReply.Conflict;
+    if (found instanceof AdminReply.Done || (hasFailed && failedLooks >= LOOKS_BEFORE_FAILURE)) {
+      return found.now();
+    }
+    if (time.until(untilNanos).isZero()) {
+      return (found instanceof AdminReply.Conflict(var detail) ? inProgress(detail) : found).now();
+    }
+    return time.after(LOOK_AGAIN).thenCompose(_ -> attempt(hasFailed ? failedLooks + 1 : 0));
+  }
+
+  /** A quarantined replica must stay in place if no other one could follow it. */
+  private CompletionStage<AdminReply> checkQuarantines() {
+    return health.conditionsOf(node).thenCompose(conditions -> allOf(conditions.stream().filter(NodeCondition::isQuarantine)
+        .map(quarantine -> andThen(checkLevel(), () -> checkQuarantine(quarantine)))));
+  }
+
+  private CompletionStage<AdminReply> checkLevel() {
+    return RegistryChanges.with(levels.read(Registry.META), level -> level >= HealthProtocol.LEVEL ? new AdminReply.Done().now()
+        : refusal("a quarantined replica can be replaced only from level %d on, but the cluster is at level %d; %s"
+            .formatted(HealthProtocol.LEVEL, level, BY_EMPTY_FOLDER)).now());
+  }
+
+  private CompletionStage<AdminReply> checkQuarantine(NodeCondition quarantine) {
+    if (quarantine.detail().contains(QuarantineMarks.NO_COPY)) {
+      return refusal(quarantine.text()).now();
+    }
+    String groupId = quarantine.groupId().orElseThrow();
+    return RegistryChanges.with(changes.read(), registry ->
+        registry.hasReplica(groupId, node) ? checkMajority(registry.groups().get(groupId)) : new AdminReply.Done().now());
+  }
+
+  private CompletionStage<AdminReply> checkMajority(GroupEntry group) {
+    Set<String> voters = group.inForce().voters();
+    return Asks.gather(voters.stream().map(voter -> statuses.apply(voter, group.id()))).thenApply(replies -> {
+      long running = replies.stream().flatMap(Optional::stream).filter(ReplicaStatus::isRunning).count();
+      return 2 * running > voters.size() ? new AdminReply.Done()
+          : refusal("%s has no majority, with %d of its %d voters running; start the others, or see docs/disaster-recovery.md"
+              .formatted(group.id(), running, voters.size()));
+    });
+  }
+
+  private CompletionStage<AdminReply> replace() {
+    return changes.execute(new RegistryCommand.RepairNode(node, folderId), time.until(untilNanos), registry -> {
+      long left = registry.groupsOn(node).stream().filter(groupId -> !registry.groups().get(groupId).settled()).count();
+      return left == 0 ? new AdminReply.Done() : inProgress("%d replicas on %s are catching up".formatted(left, node));
+    });
+  }
+
+  private CompletionStage<AdminReply> checkReplicas() {
+    return changes.read().thenCompose(read -> read.isEmpty() ? inProgress("the group meta does not respond").now()
+        : allOf(read.get().groupsOn(node).stream().map(this::checkReplica)));
+  }
+
+  private CompletionStage<AdminReply> checkReplica(String groupId) {
+    return statuses.apply(node, groupId).thenApply(reply ->
+        reply.map(this::verdictOn).orElseGet(() -> refusal("its replica of %s does not reply".formatted(groupId))));
+  }
+
+  private AdminReply verdictOn(ReplicaStatus replica) {
+    if (replica.role().equals("stopped")) {
+      return refusal("its replica of %s has stopped, and the node's /readyz says why. If the data is damaged or quarantined, %s"
+          .formatted(replica.groupId(), BY_EMPTY_FOLDER));
+    }
+    if (replica.isRunning() && replica.leaderId().isEmpty()) {
+      return refusal("its replica of %s knows no leader".formatted(replica.groupId()));
+    }
+    return replica.hasCaughtUp() ? new AdminReply.Done()
+        : inProgress("the replica of %s on %s is catching up".formatted(replica.groupId(), node));
+  }
+
+  private AdminReply refusal(String reason) {
+    return new AdminReply.Conflict("%s is not repaired: %s".formatted(node, reason));
+  }
+
+  private AdminReply inProgress(String detail) {
+    return new AdminReply.InProgress(detail, "nodes/" + node);
+  }
+
+  private static CompletionStage<AdminReply> andThen(CompletionStage<AdminReply> first, Supplier<CompletionStage<AdminReply>> next) {
+    return first.thenCompose(reply -> reply instanceof AdminReply.Done ? next.get() : reply.now());
+  }
+
+  /** Done if all checks are. Otherwise the first other reply. */
+  private static CompletionStage<AdminReply> allOf(Stream<CompletionStage<AdminReply>> checks) {
+    return Asks.gather(checks).thenApply(replies ->
+        replies.stream().filter(reply -> !(reply instanceof AdminReply.Done)).findFirst().orElseGet(AdminReply.Done::new));
+  }
+}
