@@ -9,6 +9,7 @@ import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,16 @@ class ReconciliationTest {
     assertThat(Reconciliation.plan("n2", repaired, Map.of())).containsExactly(
         new Action.Start(new HostedReplica("g1", 0, repaired.number(), new TreeSet<>())),
         new Action.Start(new HostedReplica("meta", 0, repaired.number(), new TreeSet<>())));
+  }
+
+  @Test
+  void theNodeAndTheRegistryLearnOfEachOthersQuarantines() {
+    Registry marked = RegistryFixture.after(THREE, new RegistryCommand.ReplicaQuarantined("g1", "n2", 0),
+        new RegistryCommand.ReplicaQuarantined("meta", "n2", 99));
+    assertThat(Reconciliation.quarantines("n2", marked, hosted("g1", "meta"), Set.of("meta")))
+        .containsExactlyInAnyOrder(new Action.Quarantine("g1"), new Action.ReportQuarantine("meta"));
+    assertThat(Reconciliation.quarantines("n2", marked, hosted("g1", "meta"), Set.of("g1"))).isEmpty();
+    assertThat(Reconciliation.plan("n2", marked, hosted("g1", "meta"))).isEmpty();
   }
 
   /** The disk of n2 was not mounted, so the node was repaired. Then the disk returns with the former replicas. */

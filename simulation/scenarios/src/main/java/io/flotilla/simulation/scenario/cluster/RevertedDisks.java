@@ -75,20 +75,15 @@ final class RevertedDisks {
     story.revertAfterWrites("n2");
     world.advance(TO_NOTICE);
     require(story.reasonsOf("n2").isEmpty(), LAW, "n2 has not got its log again: %s", story.reasonsOf("n2"));
+    story.loseWritesThatOnlyN1Keeps();
+    world.advance(TO_NOTICE);
+    story.expectRefusal("n1", "n1", "only from level 5");
+    story.expectRefusal("n2", "n1", "g1 has stopped");
   }
 
   static void contradictedLog(World world) {
     RevertedDisks story = new RevertedDisks(world, true);
-    story.crash("n3");
-    Runnable revert = world.node("n2").disk().takeImage();
-    for (int i = 0; i < 6; i++) { // The cluster must not expect to find these keys later.
-      var _ = world.kernel().await(story.cluster.client("n1").put("lost" + i, new byte[1]));
-    }
-    story.crash("n1", "n2");
-    revert.run();
-    story.start("n2", "n3");
-    story.write("n2", "other", 20);
-    story.start("n1");
+    story.loseWritesThatOnlyN1Keeps();
     story.expectQuarantine(GROUP, "n1", "contradicts its committed entry");
     story.cluster.expectAllWrites("n1", LIMIT);
     story.repair("n1");
@@ -105,10 +100,27 @@ final class RevertedDisks {
     story.revertAfterWrites("n2");
     story.expectQuarantine(GROUP, "n2", "has lost its log");
     story.crash("n4");
-    AdminReply reply = world.kernel().await(story.cluster.admin("n2").repairNode("n2"));
-    require(reply instanceof AdminReply.Conflict(var detail) && detail.contains("g1 has no majority"), LAW, "the repair ends with %s", reply);
+    story.expectRefusal("n2", "n2", "g1 has no majority");
     story.start("n4");
     story.repair("n2");
+  }
+
+  private void loseWritesThatOnlyN1Keeps() {
+    crash("n3");
+    Runnable revert = world.node("n2").disk().takeImage();
+    for (int i = 0; i < 6; i++) { // The cluster must not expect to find these keys later.
+      var _ = world.kernel().await(cluster.client("n1").put("lost" + i, new byte[1]));
+    }
+    crash("n1", "n2");
+    revert.run();
+    start("n2", "n3");
+    write("n2", "other", 20);
+    start("n1");
+  }
+
+  private void expectRefusal(String asked, String node, String reason) {
+    AdminReply reply = world.kernel().await(cluster.admin(asked).repairNode(node));
+    require(reply instanceof AdminReply.Conflict(var detail) && detail.contains(reason), LAW, "the repair ends with %s", reply);
   }
 
   private void revertAfterWrites(String... nodes) {
