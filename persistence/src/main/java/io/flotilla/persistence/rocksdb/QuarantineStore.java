@@ -67,8 +67,8 @@ public final class QuarantineStore {
     linkSnapshots(links);
     Path snapshots = new RecordFolders(checkpoint).snapshots();
     Files.createDirectories(snapshots.getParent());
-    Files.move(links, snapshots);
-    Files.copy(database.directory().resolveSibling(FORMAT_FILE), copy.resolve(FORMAT_FILE));
+    DurableFiles.rename(links, snapshots);
+    DurableFiles.write(copy.resolve(FORMAT_FILE), Files.readAllBytes(database.directory().resolveSibling(FORMAT_FILE)));
   }
 
   private void linkSnapshots(Path links) throws IOException {
