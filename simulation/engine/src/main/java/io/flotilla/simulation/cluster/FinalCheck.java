@@ -3,6 +3,7 @@ package io.flotilla.simulation.cluster;
 import io.flotilla.cluster.check.CheckReply;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.FinalChecks;
 import io.flotilla.simulation.world.Node;
@@ -23,6 +24,9 @@ record FinalCheck(World world, ClusterSimulation cluster, List<Node> nodes) {
     boolean _ = world.kernel().until(() -> nodes.stream().allMatch(Node::isUp), LONGEST_FAULT);
     world.network().heal();
     nodes.stream().filter(node -> !node.isUp()).forEach(Node::start);
+    if (cluster.levels().of(Registry.META) < CheckEntry.LEVEL) { // Faults can keep a new cluster from raising its level.
+      cluster.expectDone(LIMIT, () -> cluster.upgrades(door()).finish());
+    }
     cluster.registry().groups().keySet().forEach(this::expectEqual);
   }
 
@@ -41,9 +45,13 @@ record FinalCheck(World world, ClusterSimulation cluster, List<Node> nodes) {
     }
   }
 
-  private CheckReply check(String groupId) {
+  private String door() {
     expect(() -> cluster.leader(Registry.META).isPresent(), "meta has no leader");
-    CompletableFuture<CheckReply> reply = cluster.checks(cluster.leader(Registry.META).orElseThrow()).run(groupId).toCompletableFuture();
+    return cluster.leader(Registry.META).orElseThrow();
+  }
+
+  private CheckReply check(String groupId) {
+    CompletableFuture<CheckReply> reply = cluster.checks(door()).run(groupId).toCompletableFuture();
     expect(reply::isDone, "the check of " + groupId + " does not end");
     return reply.join();
   }

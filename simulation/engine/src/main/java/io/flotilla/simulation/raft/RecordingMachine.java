@@ -1,6 +1,7 @@
 package io.flotilla.simulation.raft;
 
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.StateParts;
 import java.io.DataInputStream;
@@ -72,9 +73,11 @@ public final class RecordingMachine implements StateMachine {
     }
   }
 
+  /** Hashing all commands would slow the runs down, and {@link WatchedMachine} compares each of them anyway. */
   @Override
   public void offerForCheck(StateParts parts) {
-    parts.add("commands", snapshot());
+    long[] counters = {index, commands.size(), sizeBytes};
+    parts.add("counters", PartWriter.content(out -> out.writeNumbers(counters)));
   }
 
   @Override

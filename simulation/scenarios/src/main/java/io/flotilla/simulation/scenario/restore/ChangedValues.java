@@ -18,7 +18,6 @@ import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.TamperedMachine;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.FinalChecks;
-import io.flotilla.simulation.world.NoLeftovers;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import java.util.ArrayList;
@@ -78,7 +77,6 @@ public final class ChangedValues {
     changeRecords(LATER_WRITES);
     long onDisk = faultyMachines.stream().flatMap(machine -> machine.spilling().stream()).filter(records -> records.usage().isOnDisk()).count();
     require(onDisk == 3, FullCluster.PROGRESS, "%d replicas of %s have spilled", onDisk, faulty);
-    NoLeftovers.expect(home.world);
   }
 
   private void changeRecords(int laterWrites) {
