@@ -64,6 +64,9 @@ record HashSurvey(GroupEntry group, long askedIndex, SortedMap<String, Optional<
 
   /** Names the replicas that are neither done, nor further than in the earlier survey. */
   Optional<String> standstillsSince(HashSurvey earlier) {
+    if (reports.keySet().stream().noneMatch(node -> hashOf(node).index() == index())) {
+      return Optional.of(absences().orElse("no replica has a check at index " + index()));
+    }
     return ofAll(node -> {
       boolean hasBegun = hashOf(node).index() == index();
       boolean isFurther = hasBegun

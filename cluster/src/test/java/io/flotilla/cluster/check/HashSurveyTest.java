@@ -55,6 +55,13 @@ class HashSurveyTest {
   }
 
   @Test
+  void aCheckThatNoReplicaHasMakesNoProgress() {
+    HashSurvey future = new HashSurvey(Groups.ofThree(), 99, withThird(report(INDEX, DONE)).reports());
+
+    assertThat(future.standstillsSince(future)).contains("no replica has a check at index 99");
+  }
+
+  @Test
   void entriesCountAsProgressOnlyBeforeTheCheck() {
     HashSurvey behind = withThird(report(3, StateHash.NONE));
     HashSurvey hashing = withThird(report(INDEX, new StateHash.Hashing(INDEX, 30)));
