@@ -144,13 +144,18 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   }
 
   private void onMetaStatus(ReplicaStatus status) {
-    if (!status.isLeader() || isRaising) {
+    if (isRaising || !(status.isLeader() || mustFinishForLeader(status))) {
       return;
     }
     isRaising = true;
     int level = wantedLevel();
     getContext().pipeToSelf(raise(raisedTo(level), level, isOfNewCluster()),
         (registry, failure) -> failure == null ? new Raised(registry, level) : new RaiseFailed(failure));
+  }
+
+  /** A leader that has joined later does not know that the cluster is new. The founders' replicas have the number 0. */
+  private boolean mustFinishForLeader(ReplicaStatus meta) {
+    return isOfNewCluster() && raisedLevel < Level.HIGHEST && meta.leaderId().filter(leader -> leader.number() > 0).isPresent();
   }
 
   private void onRaised(Optional<Registry> registry, int level) {

@@ -8,6 +8,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -47,7 +48,8 @@ public final class UpgradeScenarios {
         new Scenario("UP2", "OldNodeJoinsDuringFinish", UpgradeScenarios::oldNodeJoins),
         new Scenario("UP3", "FinishUnderFailures", UpgradeScenarios::finishUnderFailures),
         new Scenario("UP4", "NewClusterAndNewGroup", UpgradeScenarios::newClusterAndNewGroup),
-        new Scenario("UP5", "NewGroupBeforeFinish", UpgradeScenarios::newGroupBeforeFinish));
+        new Scenario("UP5", "NewGroupBeforeFinish", UpgradeScenarios::newGroupBeforeFinish),
+        new Scenario("UP6", "NewcomerLeadsNewCluster", UpgradeScenarios::newcomerLeads));
   }
 
   /** The nodes get the new program one by one, and one goes back and forth. After {@code finish}, no old program takes part. */
@@ -153,6 +155,18 @@ public final class UpgradeScenarios {
     world.node("n3").start();
     expectAllRaised(world, cluster);
     cluster.expectAllWrites("n2", LIMIT);
+  }
+
+  /** The first raise cannot end until a node that has joined later leads {@code meta}. */
+  private static void newcomerLeads(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 1).config("flotilla.cluster.balance = off");
+    world.nodes().forEach(Node::start);
+    world.nodes().forEach(node -> node.screenWith(message -> !(message instanceof Upgrader.GetVersion)));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").changeMembers(Registry.META, new TreeSet<>(List.of("n1", "n2", "n4")), new TreeSet<>()));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").transferLeadership(Registry.META, "n4"));
+    world.advance(Duration.ofSeconds(5));
+    world.nodes().forEach(node -> node.screenWith(_ -> true));
+    expectAllRaised(world, cluster);
   }
 
   private static ClusterSimulation startOld(World world, int spares) {
