@@ -32,18 +32,17 @@ final class LostLogs {
       Progress unknown = Progress.unknown(progress.matchIndex() + 1, nowNanos);
       return Step.to(Replication.withFollower(state, follower, unknown), new Effect.LogResent(follower));
     }
-    boolean isSpare = Contacts.isQuorumAlive(state, voter -> isIntactAfter(state, voter, lost.round()), nowNanos);
+    boolean isSpare = Contacts.isQuorumAlive(state, voter -> isIntactAfter(state, voter, lost.round(), nowNanos), nowNanos);
     return isSpare ? Step.to(state, new Effect.QuarantineFollower(follower, progress.matchIndex())) : Step.to(state);
   }
 
   /** Only an answer to a later round counts, because the voter may have been reverted at the same time. */
-  private static boolean isIntactAfter(RaftState state, PeerId voter, long round) {
+  private static boolean isIntactAfter(RaftState state, PeerId voter, long round, long nowNanos) {
     if (voter.equals(state.self())) {
       return true;
     }
     Progress progress = Replication.leader(state).followers().get(voter);
-    return progress.trust() instanceof Progress.Trust.Intact && progress.acknowledgedRound() > round
-        && progress.matchIndex() > 0;
+    return progress.acknowledgedRound() > round && Stalls.isPrompt(state, voter, nowNanos);
   }
 
   private static long roundOf(RaftState state) {

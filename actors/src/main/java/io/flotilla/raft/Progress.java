@@ -100,6 +100,11 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
     return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, newPace, trust);
   }
 
+  /** Up to which index the leader may rely on the follower's log. */
+  long heldIndex() {
+    return trust instanceof Trust.Lost ? 0 : matchIndex;
+  }
+
   Progress withTrust(Trust newTrust) {
     return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace, newTrust);
   }

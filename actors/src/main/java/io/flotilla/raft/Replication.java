@@ -334,7 +334,7 @@ final class Replication {
     }
     long index = Quorum.reached(state.membership(), state.lostNodes(), peer -> peer.equals(state.self())
         ? state.writes().durableIndex()
-        : leader.followers().get(peer).matchIndex());
+        : leader.followers().get(peer).heldIndex());
     if (index <= state.commitIndex() || state.log().termAt(index) != state.currentTerm()) {
       return MembershipChanges.advance(state, nowNanos);
     }

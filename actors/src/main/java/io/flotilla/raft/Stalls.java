@@ -58,10 +58,10 @@ final class Stalls {
   }
 
   /** Whether this is a follower that has confirmed entries in each of its recent answers. A pulse proves nothing here. */
-  private static boolean isPrompt(RaftState state, PeerId voter, long nowNanos) {
+  static boolean isPrompt(RaftState state, PeerId voter, long nowNanos) {
     long recentNanos = state.settings().electionTimeoutMin().toNanos();
     Progress progress = Replication.leader(state).followers().get(voter);
-    if (progress == null || progress.matchIndex() == 0 || nowNanos - progress.lastHeardNanos() > recentNanos) {
+    if (progress == null || progress.heldIndex() == 0 || nowNanos - progress.lastHeardNanos() > recentNanos) {
       return false;
     }
     Long slowNanos = state.liveness().slowNanos().get(voter);

@@ -37,7 +37,7 @@ final class Transfers {
     }
     List<PeerId> candidates = state.membership().voters().stream().filter(voter -> !voter.isWitness()).toList();
     PeerId successor = Collections.max(candidates, Comparator
-        .<PeerId>comparingLong(voter -> leader.followers().get(voter).matchIndex())
+        .<PeerId>comparingLong(voter -> leader.followers().get(voter).heldIndex())
         .thenComparingLong(voter -> leader.followers().get(voter).lastHeardNanos()));
     return begin(state, new Role.Transfer(Optional.empty(), successor, false), nowNanos);
   }
@@ -73,7 +73,7 @@ final class Transfers {
       return Step.to(state);
     }
     Optional<Role.Transfer> ready = leader.transfer().filter(transfer -> !transfer.told()
-        && transfer.target().equals(peer) && leader.followers().get(peer).matchIndex() == state.log().lastIndex());
+        && transfer.target().equals(peer) && leader.followers().get(peer).heldIndex() == state.log().lastIndex());
     return ready.map(transfer -> {
       Role told = leader.withTransfer(Optional.of(transfer.withTold()));
       return Step.to(Reads.forfeitLease(state.withRole(told)),

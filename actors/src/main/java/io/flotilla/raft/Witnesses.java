@@ -105,6 +105,6 @@ final class Witnesses {
     if (voter.isWitness()) {
       return 0;
     }
-    return voter.equals(state.self()) ? state.writes().durableIndex() : Replication.leader(state).followers().get(voter).matchIndex();
+    return voter.equals(state.self()) ? state.writes().durableIndex() : Replication.leader(state).followers().get(voter).heldIndex();
   }
 }

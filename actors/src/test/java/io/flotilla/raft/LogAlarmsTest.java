@@ -72,7 +72,18 @@ class LogAlarmsTest {
     RaftState later = beat(noticed.next());
     assertThat(alarms(refuse(later, N2, NOW))).as("n3 is silent").isEmpty();
     assertThat(alarms(refuse(refuse(later, N3, NOW).next(), N2, NOW))).as("n3 has lost its log too").isEmpty();
+    RaftState slow = receive(later, new RaftMessage.AppendAccepted(2, N3, 0, roundOf(later))).next();
+    assertThat(alarms(refuse(slow, N2, NOW))).as("the disk of n3 hangs").isEmpty();
     assertThat(alarms(refuse(accept(later, N3), N2, NOW))).containsExactly(new Effect.QuarantineFollower(N2, 2));
+  }
+
+  @Test
+  void aLostEntryDoesNotCountForItsCommit() {
+    RaftState proposed = step(leading, new Input.Propose(List.of(new Input.Proposal(1, new byte[1])))).next();
+    RaftState onN2 = receive(proposed, new RaftMessage.AppendAccepted(2, N2, 3, roundOf(proposed))).next();
+    RaftState lost = refuse(beat(onN2), N2, NOW).next();
+
+    assertThat(receive(lost, new RaftMessage.AppendAccepted(2, N3, 3, roundOf(lost))).next().commitIndex()).isEqualTo(2);
   }
 
   @Test
