@@ -38,7 +38,8 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   }
 
   private CompletionStage<AdminReply> attempt(int failedLooks) {
-    return andThen(andThen(checkQuarantines(), this::replace), () -> checkReplicas().thenCompose(found -> onLooked(found, failedLooks)));
+    CompletionStage<AdminReply> replaced = andThen(andThen(checkQuarantines(), this::checkMajorities), this::replace);
+    return andThen(replaced, () -> checkReplicas().thenCompose(found -> onLooked(found, failedLooks)));
   }
 
   private CompletionStage<AdminReply> onLooked(AdminReply found, int failedLooks) {
@@ -52,7 +53,6 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
     return time.after(LOOK_AGAIN).thenCompose(_ -> attempt(hasFailed ? failedLooks + 1 : 0));
   }
 
-  /** A quarantined replica must stay in place if no other one could follow it. */
   private CompletionStage<AdminReply> checkQuarantines() {
     return health.conditionsOf(node).thenCompose(conditions -> allOf(conditions.stream().filter(NodeCondition::isQuarantine)
         .map(quarantine -> andThen(checkLevel(), () -> checkQuarantine(quarantine)))));
@@ -65,12 +65,13 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   }
 
   private CompletionStage<AdminReply> checkQuarantine(NodeCondition quarantine) {
-    if (quarantine.detail().contains(QuarantineMarks.NO_COPY)) {
-      return refusal(quarantine.text()).now();
-    }
-    String groupId = quarantine.groupId().orElseThrow();
+    return (quarantine.detail().contains(QuarantineMarks.NO_COPY) ? refusal(quarantine.text()) : new AdminReply.Done()).now();
+  }
+
+  /** A quarantined replica must stay in place if no other one could follow it. The node may be too slow to name them. */
+  private CompletionStage<AdminReply> checkMajorities() {
     return RegistryChanges.with(changes.read(), registry ->
-        registry.hasReplica(groupId, node) ? checkMajority(registry.groups().get(groupId)) : new AdminReply.Done().now());
+        allOf(registry.groups().values().stream().filter(group -> group.isQuarantinedOn(node)).map(this::checkMajority)));
   }
 
   private CompletionStage<AdminReply> checkMajority(GroupEntry group) {

@@ -193,7 +193,7 @@ final class LocalReplicas {
   private boolean keepCopy(String groupId) {
     try {
       String place = marks.copyOf(groupId, other -> removing.contains(other) && !runs(other));
-      context.getLog().warn("{}/{}: a copy of the quarantined replica is in {}; 'flotilla backup salvage' reads it", nodeId, groupId, place);
+      context.getLog().warn("{}/{}: a copy of the quarantined replica is in {}; 'flotilla backup salvage' reads the store's keys from it", nodeId, groupId, place);
       return true;
     } catch (UncheckedIOException failure) {
       context.getLog().error("{}/{}: the quarantined replica is not erased without a copy: {}", nodeId, groupId, failure.getMessage());

@@ -161,6 +161,9 @@ final class ReplicaPlan {
     if (group.settled() && !survey.hasMajority(group, group.inForce())) { // The leader's report may be older than the others' silence.
       return Optional.of(group.id() + " has lost its majority");
     }
+    if (without(now.all(), next.all()).stream().anyMatch(node -> group.isQuarantinedOn(node) && !mustLeave(group, node))) {
+      return Optional.of("that would remove a quarantined replica; repair its node first");
+    }
     if (wouldDependOnWitness(group, now, next)) {
       return Optional.of("too few of the remaining %s have the data and are reachable".formatted(next));
     }

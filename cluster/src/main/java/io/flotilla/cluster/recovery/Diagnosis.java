@@ -76,7 +76,8 @@ final class Diagnosis {
 
   /** While a group changes its members, only its logs show how far it has come. */
   Condition of(GroupEntry group) {
-    Predicate<PeerId> exists = peer -> group.replicas().containsKey(peer.node()) && group.peer(peer.node()).equals(peer);
+    Predicate<PeerId> exists = peer -> group.replicas().containsKey(peer.node()) && group.peer(peer.node()).equals(peer)
+        && !group.isQuarantinedOn(peer.node());
     if (group.settled()) {
       return of(Membership.ofVoters(group.inForce().voters().stream().map(group::peer).toList()), exists);
     }

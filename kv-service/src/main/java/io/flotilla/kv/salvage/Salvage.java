@@ -42,7 +42,8 @@ public final class Salvage {
     byGroup.forEach((group, ofGroup) -> {
       if (GroupKinds.isKv(group.name())) {
         progress.accept(group.name());
-        Election.replayBest(ofGroup, Survivor::replay, damage::add).ifPresent(survivor -> groups.put(group, survivor));
+        Election.replayBest(withoutQuarantined(ofGroup), Survivor::replay, damage::add)
+            .ifPresent(survivor -> groups.put(group, survivor));
       }
     });
     remains = new Remains(groups, meta.map(Meta::registry));
@@ -51,6 +52,24 @@ public final class Salvage {
     byGroup.keySet().forEach(group -> otherGroups.add(group.name()));
     meta.ifPresent(found -> otherGroups.addAll(found.registry().groups().keySet()));
     otherGroups.removeIf(name -> GroupKinds.isKv(name) || name.equals(Registry.META));
+  }
+
+  /** A replica that differs could otherwise win against a good one. It is used only if no other one has data. */
+  private List<Replica> withoutQuarantined(List<Replica> replicas) {
+    List<Replica> others = replicas.stream().filter(replica -> !isQuarantined(replica)).toList();
+    if (others.stream().allMatch(replica -> replica.peer().isWitness())) {
+      return replicas;
+    }
+    replicas.stream().filter(this::isQuarantined).forEach(replica -> damage.add(
+        "The replica of %s in %s is quarantined, and is left out. To read it, give only its folder"
+            .formatted(replica.group().name(), replica.place())));
+    return others;
+  }
+
+  private boolean isQuarantined(Replica replica) {
+    String groupId = replica.group().name();
+    Registry registry = meta.map(Meta::registry).orElse(Registry.EMPTY);
+    return registry.hasReplica(groupId, replica.peer()) && registry.groups().get(groupId).isQuarantinedOn(replica.peer().node());
   }
 
   /** Empty if no replica of {@code meta} is left. */
@@ -87,7 +106,7 @@ public final class Salvage {
     return verdicts.undecided();
   }
 
-  /** A sentence about each replica that cannot be read. */
+  /** A sentence about each replica that cannot be read, or is quarantined. */
   public List<String> damage() {
     return List.copyOf(damage);
   }

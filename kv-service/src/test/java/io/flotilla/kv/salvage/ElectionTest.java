@@ -65,6 +65,18 @@ class ElectionTest {
   }
 
   @Test
+  void aQuarantinedReplicaWinsOnlyIfItIsAlone() {
+    groups.meta.apply(LevelProtocol.raise(5, Optional.empty()));
+    assertThat(groups.change(new RegistryCommand.ReplicaQuarantined("g1", "n1", 0))).isTrue();
+
+    Salvage both = Groups.salvage(Stream.of(groups.meta.replica(), parse("n1=111"), parse("n2=11")));
+
+    assertThat(both.groups().getFirst().election().winner().place()).isEqualTo("n2");
+    assertThat(both.damage()).singleElement().asString().contains("g1 in n1 is quarantined");
+    assertThat(Groups.salvage(Stream.of(groups.meta.replica(), parse("n1=111"))).groups()).hasSize(1);
+  }
+
+  @Test
   void theLatestMembershipDecidesAboutTheMajority() {
     Membership joint = new Membership(new TreeSet<>(List.of(PeerId.of("n4"))), THREE.voters(), new TreeSet<>());
     Replica n1 = replica("n1", FOUNDED, appended(0, new LogEntry.Reconfiguration(1, 1, joint)));

@@ -2,6 +2,7 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.os.DurableFiles;
 import io.flotilla.os.PrivateFolders;
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.DurableRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,8 @@ public final class QuarantineStore {
       return whole;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot copy the database to %s: %s".formatted(copies, e), e);
+    } catch (CorruptedDataException damage) {
+      throw new UncheckedIOException(damage.getMessage(), new IOException(damage));
     }
   }
 
