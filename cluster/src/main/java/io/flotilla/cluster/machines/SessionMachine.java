@@ -205,8 +205,15 @@ public final class SessionMachine implements StateMachine {
 
   /** For a new machine. It reads the backup at the backup's version, and then gets the group's, which must never fall. */
   void restoreBackup(InputStream content, int groupVersion) throws IOException {
-    restoreUpTo(groupVersion, content);
-    maybeRaiseTo(groupVersion);
+    try {
+      restoreUpTo(groupVersion, content);
+      maybeRaiseTo(groupVersion);
+    } catch (LocalError failure) { // Otherwise a backup that cannot be converted would stop all replicas, at each replay.
+      if (failure.getCause() instanceof Exception thrown) {
+        throw new IOException(failure.getMessage(), thrown);
+      }
+      throw failure;
+    }
   }
 
   private void restoreUpTo(int maxVersion, InputStream content) throws IOException {

@@ -213,6 +213,16 @@ class SessionMachineTest {
   }
 
   @Test
+  void aBackupThatCannotBeConvertedIsOnlyRefused() throws IOException {
+    ByteArrayOutputStream backup = new ByteArrayOutputStream();
+    machine.snapshotForBackup().writeTo(backup);
+    echo.failure = Optional.of("a bug");
+
+    assertThatThrownBy(() -> withCode(2).restoreBackup(new ByteArrayInputStream(backup.toByteArray()), 2))
+        .isInstanceOf(IOException.class).hasMessageContaining("a bug");
+  }
+
+  @Test
   void twoVersionsOfTheCodeOfferDifferentNamesEvenWithoutOwnParts() {
     assertThat(hashesOf(withCode(2)).keySet()).isNotEqualTo(hashesOf(machine).keySet());
   }
