@@ -46,7 +46,8 @@ record Comparison(GroupEntry group, long index, SortedMap<String, SortedMap<Stri
     CheckVerdict equal = new CheckVerdict(Outcome.EQUAL, index, List.of(), text + " at index " + index);
     List<String> unshared = allParts().stream().filter(part -> !shared.contains(part)).toList();
     if (!unshared.isEmpty()) {
-      return equal.withNote("not compared, because only some replicas offer it: " + listOf(unshared));
+      return CheckVerdict.failed("the nodes run different versions, so only some offer " + listOf(unshared))
+          .withNote("the rest is equal");
     }
     boolean hidesState = MachineService.isOfApplication(group.id())
         && shared.stream().noneMatch(part -> part.startsWith(MachineService.PARTS_OF_APPLICATION));

@@ -30,7 +30,7 @@ class ComparisonTest {
   @CsvSource(delimiter = '|', textBlock = """
       n1 n2 n3         | aa aa aa       | EQUAL     | ''    | n1, n2, n3 are equal at index 9
       n1               | aa             | EQUAL     | ''    | its only replica with data is readable
-      n1 n2 n3         | aa a aa        | EQUAL     | ''    | not compared, because only some replicas offer it: leases
+      n1 n2 n3         | aa a aa        | FAILED    | ''    | only some offer leases; the rest is equal
       n1 n2 n3         | aa ab aa       | DIFFERENT | n2    | n2 differs from n1, n3 at index 9, in leases
       n1 n2 n3 n4 n5   | ba aa aa aa ac | DIFFERENT | n1 n5 | n1, n5 differ from n2, n3, n4 at index 9, in keys, leases
       n1 n2 n3         | aa ab ba       | DIFFERENT | ''    | no majority agrees: n1 against n2 against n3

@@ -58,7 +58,7 @@ final class VersionScenarios {
     purse.expect(Result.VersionTooLow.class, purse.client(2).propose(ID, 0, TRIPLE, LIMIT));
     purse.expect(Result.VersionTooLow.class, purse.client(2).query(new byte[0], LIMIT));
     purse.expect(Result.Thrown.class, purse.client(1).propose(TRIPLE, LIMIT));
-    expectCheck(Outcome.EQUAL, List.of());
+    expectCheck(Outcome.FAILED, List.of());
     world.node("n2").crash();
     purse.run(3, "n3");
     purse.expectToStayAt(1);
