@@ -84,14 +84,14 @@ class ArchitectureTest {
 
   /**
    * A service that stores data must be in backups. Name a new state machine here once it has its {@code BackupPart}.
-   * The last three describe only their own cluster.
+   * The last five describe only their own cluster.
    */
   @ArchTest
   static final ArchRule EACH_STATE_MACHINE_IS_IN_BACKUPS = classes().that().areAssignableTo(StateMachine.class)
       .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..",
           "io.flotilla.kv.salvage")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
-          + "|Application|RegistryState|JobsState|BackupNotes|PartialBackup)Machine");
+          + "|Application|RegistryState|JobsState|BackupNotes|PartialBackup|LastChecks)Machine");
 
   @ArchTest
   static final ArchRule THE_ORDER_OF_BACKUPS_NAMES_NO_SERVICE = classes().that().resideInAPackage("io.flotilla.backup.order")

@@ -16,7 +16,7 @@ final class OfferedClasses {
       "client.Flotilla", "client.ConditionFailedException", "client.OutcomeUnknownException",
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
       "kv.table.Tables", "kv.table.TableException", "kv.row.TableLimits", "kv.register.Registers",
-      "raft.machine.StateMachine",
+      "raft.machine.StateMachine", "raft.machine.StateParts", "raft.machine.UnknownEntryException",
       "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
       "spring.FlotillaLockRegistry",
       "persistence.CorruptedDataException", "persistence.StreamedSnapshot", "persistence.kryo.KryoModule",
