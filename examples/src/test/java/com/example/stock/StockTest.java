@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.embedded.MachineGroup;
 import io.flotilla.junit.FlotillaTest;
+import io.flotilla.junit.MachineVersion;
 import io.flotilla.junit.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 @Tag("clients")
-@FlotillaTest(nodes = 3, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class, version = Stock.VERSION))
+@FlotillaTest(nodes = 3, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class))
 class StockTest {
   @Test
   void theStockSurvivesItsLeaderAndIsNeverNegative(TestCluster cluster) {
@@ -24,7 +25,8 @@ class StockTest {
   }
 
   @Test
-  @FlotillaTest(nodes = 1, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class, version = Stock.VERSION))
+  @FlotillaTest(nodes = 1, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class))
+  @MachineVersion(name = "stock", version = Stock.VERSION)
   void theSecondVersionCanClearTheStock(TestCluster cluster) {
     MachineGroup stock = cluster.embedded("n1").group("stock");
     stock.propose(Stock.change(5)).join();

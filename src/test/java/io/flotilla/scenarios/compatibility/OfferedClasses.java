@@ -17,7 +17,7 @@ final class OfferedClasses {
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
       "kv.table.Tables", "kv.table.TableException", "kv.row.TableLimits", "kv.register.Registers",
       "raft.machine.StateMachine", "raft.machine.StateParts", "raft.machine.UnknownEntryException",
-      "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
+      "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster", "junit.MachineVersion",
       "spring.FlotillaLockRegistry",
       "persistence.CorruptedDataException", "persistence.StreamedSnapshot", "persistence.kryo.KryoModule",
       "persistence.kryo.RecordModule", "persistence.kryo.Wire", "persistence.rocksdb.RocksPersistence",
@@ -30,7 +30,7 @@ final class OfferedClasses {
   /** Internal types that an offered signature names. Only their names stay, and their members may change. */
   private static final Pattern INTERNAL = below(
       "raft.(RaftState|RaftAlgorithm|Effect.*)", "raft.actor.(?!RaftClientProtocol.Reply).*", "raft.machine.Spilling.*",
-      "cluster.(ClusterDirectory|client..*|register.RegisterClient)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
+      "cluster.(ClusterDirectory|client..*|register.RegisterClient|registry.RegistryInput.*)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
       "kv.row.(TableRules|StoredColumn.*)",
       "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.(DurableRecord|SnapshotFiles)",
       "simulation.(world.(Node|World)|raft..*)");

@@ -9,6 +9,7 @@ import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
 import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
 import io.flotilla.cluster.host.Reconciliation.Action;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaSpec;
@@ -154,7 +155,7 @@ final class LocalReplicas {
 
   private void reportQuarantine(String groupId) {
     if (folder.level() >= HealthProtocol.LEVEL) {
-      registry.tell(new RegistryCommand.ReplicaQuarantined(groupId, nodeId, peerOf(groupId).number()));
+      registry.tell(new RegistryInput.ReplicaQuarantined(groupId, nodeId, peerOf(groupId).number()));
     }
   }
 

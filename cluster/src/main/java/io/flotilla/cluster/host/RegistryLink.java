@@ -6,6 +6,7 @@ import io.flotilla.cluster.host.GroupManager.Told;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class RegistryLink {
   }
 
   /** Sends a command without waiting for the reply. If it fails, a later poll sends it again. */
-  void tell(RegistryCommand command) {
+  void tell(RegistryInput command) {
     // While a cluster with a witness is founded, a command may reach meta before or after its raise.
     boolean expectsRefusal = latest.groups().isEmpty() && settings.foundsWithWitness();
     context.pipeToSelf(meta.execute(command, COMMAND_LIMIT), (reply, _) -> {
@@ -49,7 +50,7 @@ final class RegistryLink {
   }
 
   /** The level was raised after the node had read it. The next poll registers the node with the newer command. */
-  private static boolean isOvertakenByRaise(RegistryCommand command, RegistryReply.Refused refused) {
+  private static boolean isOvertakenByRaise(RegistryInput command, RegistryReply.Refused refused) {
     return command instanceof RegistryCommand.RegisterNode && refused.detail().endsWith(RegistryStateMachine.TOO_OLD);
   }
 }

@@ -132,7 +132,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
       case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
           RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _,
-          RegistryCommand.AsOf _, RegistryCommand.DeleteServiceGroup _, RegistryCommand.ReplicaQuarantined _ -> Stream.empty();
+          RegistryCommand.AsOf _, RegistryCommand.DeleteServiceGroup _ -> Stream.empty();
     };
   }
 
@@ -158,7 +158,6 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RecoverGroups recover -> onRecoverGroups(recover);
       case RegistryCommand.MembersInForce report -> onMembersInForce(report);
       case RegistryCommand.ReplicaRemoved removed -> onReplicaRemoved(removed.id(), removed.node());
-      case RegistryCommand.ReplicaQuarantined report -> onReplicaQuarantined(report.id(), new PeerId(report.node(), report.number()));
       case RegistryCommand.ShardCommand shards -> ShardCommands.apply(this, shards);
     };
   }
@@ -386,7 +385,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return group == null || !group.departing().contains(node) ? unchanged() : withGroup(group.withoutDeparting(node));
   }
 
-  private Outcome<Registry, RegistryReply> onReplicaQuarantined(String id, PeerId replica) {
+  Outcome<Registry, RegistryReply> onReplicaQuarantined(String id, PeerId replica) {
     return hasReplica(id, replica) ? withGroup(groups.get(id).withQuarantined(replica.node())) : unchanged();
   }
 

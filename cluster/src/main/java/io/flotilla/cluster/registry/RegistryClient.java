@@ -46,9 +46,9 @@ public final class RegistryClient {
   }
 
   /** Executes a command. Empty if the outcome was not known in time. Then the command may have been applied, or may still be applied later. */
-  public CompletionStage<Optional<RegistryReply>> execute(RegistryCommand command, Duration limit) {
+  public CompletionStage<Optional<RegistryReply>> execute(RegistryInput command, Duration limit) {
     // A full group must accept these commands as well, because moving replicas to other nodes frees space. The registry itself is small.
-    return send(Kind.RECLAIMING_COMMAND, RegistryCommand.CODEC.encode(command), limit).thenApply(reply -> reply instanceof GroupReply.NotApplied
+    return send(Kind.RECLAIMING_COMMAND, RegistryInput.CODEC.encode(command), limit).thenApply(reply -> reply instanceof GroupReply.NotApplied
         ? Optional.of(new RegistryReply.NotApplied()) : result(reply, RegistryReply.CODEC));
   }
 

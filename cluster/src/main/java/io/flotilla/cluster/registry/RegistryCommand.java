@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A change of the {@link Registry}. A sender without a reply can retry: if the change is already made, the retry does no harm. */
-public sealed interface RegistryCommand {
+public sealed interface RegistryCommand extends RegistryInput {
   RecordCodec<RegistryCommand> CODEC = RecordCodec.of(RegistryCommand.class);
 
   /**
@@ -114,10 +114,6 @@ public sealed interface RegistryCommand {
 
   /** Reports that a node has deleted its replica of a group that it left. */
   record ReplicaRemoved(String id, String node) implements RegistryCommand {}
-
-  /** Reports that a node has quarantined its replica with this number. */
-  @Since(5)
-  record ReplicaQuarantined(String id, String node, long number) implements RegistryCommand {}
 
   /** A change of the shard map. */
   sealed interface ShardCommand extends RegistryCommand {}

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The registry as a replicated state machine, for the group {@code meta}. */
-public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryCommand, RegistryReply> {
+public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryInput, RegistryReply> {
   public static final String WITNESS_NEEDS_UPGRADE =
       "a witness needs level 2, but the cluster is at level 1; run: flotilla upgrade finish";
   /** Ends the refusal of a node that has asked to join below the cluster's level. */
@@ -23,22 +23,23 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
   private final RecentRegistries recent = new RecentRegistries();
 
   public RegistryStateMachine() {
-    super(Registry.EMPTY, Registry.CODEC, RegistryCommand.CODEC, RegistryReply.CODEC);
+    super(Registry.EMPTY, Registry.CODEC, RegistryInput.CODEC, RegistryReply.CODEC);
   }
 
   @Override
-  protected Outcome<Registry, RegistryReply> apply(Registry registry, RegistryCommand command) {
+  protected Outcome<Registry, RegistryReply> apply(Registry registry, RegistryInput command) {
     if (command instanceof RegistryCommand.RegisterNode node && level() > Level.FIRST) {
       return tooOld(registry, node.id(), Level.FIRST);
     }
     if (command instanceof RegistryCommand.JoinNode(var node, var highestLevel) && highestLevel < level()) {
       return tooOld(registry, node.id(), highestLevel);
     }
-    if (level() == Level.FIRST && Registry.namesWitness(command)) { // A program of level 1 refuses such an id too.
+    // A program of level 1 refuses such an id too.
+    if (level() == Level.FIRST && command instanceof RegistryCommand first && Registry.namesWitness(first)) {
       return registry.refused(Reason.INVALID, "%s", WITNESS_NEEDS_UPGRADE);
     }
     recent.add(registry);
-    Outcome<Registry, RegistryReply> outcome = registry.apply(command);
+    Outcome<Registry, RegistryReply> outcome = RegistryInput.apply(registry, command);
     return refusalOfGrowth(registry, outcome.next()).orElse(outcome);
   }
 

@@ -7,6 +7,7 @@ import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
+import io.flotilla.cluster.registry.RegistryInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,8 +65,8 @@ class ReconciliationTest {
 
   @Test
   void theNodeAndTheRegistryLearnOfEachOthersQuarantines() {
-    Registry marked = RegistryFixture.after(THREE, new RegistryCommand.ReplicaQuarantined("g1", "n2", 0),
-        new RegistryCommand.ReplicaQuarantined("meta", "n2", 99));
+    Registry marked = RegistryFixture.after(THREE, new RegistryInput.ReplicaQuarantined("g1", "n2", 0),
+        new RegistryInput.ReplicaQuarantined("meta", "n2", 99));
     assertThat(Reconciliation.quarantines("n2", marked, hosted("g1", "meta"), Set.of("meta")))
         .containsExactlyInAnyOrder(new Action.Quarantine("g1"), new Action.ReportQuarantine("meta"));
     assertThat(Reconciliation.quarantines("n2", marked, hosted("g1", "meta"), Set.of("g1"))).isEmpty();

@@ -33,10 +33,10 @@ public final class RegistryFixture {
     return new RegistryCommand.RegisterNode(node, "127.0.0.1", 7000, Optional.of("http://127.0.0.1:8000"), "", folderId);
   }
 
-  public static Registry after(Registry start, RegistryCommand... commands) {
+  public static Registry after(Registry start, RegistryInput... commands) {
     Registry registry = start;
-    for (RegistryCommand command : commands) {
-      registry = registry.apply(command).next();
+    for (RegistryInput command : commands) {
+      registry = RegistryInput.apply(registry, command).next();
     }
     return registry;
   }

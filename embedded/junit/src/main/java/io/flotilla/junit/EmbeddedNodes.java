@@ -13,9 +13,11 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Nodes in the test's JVM. Loading this class needs Java 25. */
 final class EmbeddedNodes implements Nodes {
   private final List<FlotillaTest.Machine> machines;
+  private final Map<String, Integer> versions;
   private final Map<String, FlotillaNode> nodes = new HashMap<>();
 
-  EmbeddedNodes(List<FlotillaTest.Machine> machines) {
+  EmbeddedNodes(List<FlotillaTest.Machine> machines, Map<String, Integer> versions) {
+    this.versions = versions;
     this.machines = machines;
   }
 
@@ -27,7 +29,8 @@ final class EmbeddedNodes implements Nodes {
         throw new IllegalArgumentException(
             "machine '%s': %s must implement StateMachine".formatted(machine.name(), machine.type().getName()));
       }
-      builder.machine(machine.name(), machine.version(), () -> (StateMachine) ReflectionSupport.newInstance(machine.type()));
+      builder.machine(machine.name(), versions.getOrDefault(machine.name(), 1),
+          () -> (StateMachine) ReflectionSupport.newInstance(machine.type()));
     }
     nodes.put(id, builder.start());
   }

@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -100,6 +102,8 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
   }
 
   private static void prepare(ExtensionContext context) {
+    require(versionsAt(context).isEmpty() || AnnotationSupport.isAnnotated(context.getElement(), FlotillaTest.class),
+        "it must be on the same class or method as @MachineVersion");
     AnnotationSupport.findAnnotation(context.getElement(), FlotillaTest.class).ifPresent(wanted ->
         context.getStore(NAMESPACE).put(Owned.class, new Owned(context.getUniqueId(), create(wanted, context))));
     find(context).ifPresent(owned -> owned.cluster.prepareForTest());
@@ -109,13 +113,28 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
     require(wanted.nodes() >= 1 && wanted.nodes() <= MAX_NODES, "nodes = " + wanted.nodes() + ": must be from 1 to " + MAX_NODES);
     require(!wanted.processes() || wanted.machines().length == 0, "machines need nodes in the test's JVM; remove processes = true");
     checkJvm(wanted);
+    Map<String, Integer> versions = versionsOf(wanted, context);
     Nodes nodes = wanted.processes() ? new ProcessNodes(context.getConfigurationParameter(ProcessNodes.HOME_PROPERTY))
-        : new EmbeddedNodes(List.of(wanted.machines()));
+        : new EmbeddedNodes(List.of(wanted.machines()), versions);
     try {
       return new TestCluster(nodes, wanted.nodes(), List.of(wanted.config()), Files.createTempDirectory("flotilla-test-"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create a temporary folder for the cluster", e);
     }
+  }
+
+  private static List<MachineVersion> versionsAt(ExtensionContext context) {
+    return AnnotationSupport.findRepeatableAnnotations(context.getElement(), MachineVersion.class);
+  }
+
+  private static Map<String, Integer> versionsOf(FlotillaTest wanted, ExtensionContext context) {
+    Map<String, Integer> versions = new HashMap<>();
+    for (MachineVersion given : versionsAt(context)) {
+      require(Stream.of(wanted.machines()).anyMatch(machine -> machine.name().equals(given.name())),
+          "@MachineVersion names '" + given.name() + "', which is not among the machines");
+      versions.put(given.name(), given.version());
+    }
+    return versions;
   }
 
   private static void checkJvm(FlotillaTest wanted) {

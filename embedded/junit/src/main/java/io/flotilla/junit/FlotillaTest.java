@@ -44,8 +44,5 @@ public @interface FlotillaTest {
 
     /** A {@code StateMachine} with a constructor without parameters. */
     Class<?> type();
-
-    /** The version of the code. A new group begins at 1, so a test waits for it with {@code MachineGroup.awaitVersion}. */
-    int version() default 1;
   }
 }

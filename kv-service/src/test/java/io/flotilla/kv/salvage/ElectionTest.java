@@ -3,6 +3,7 @@ package io.flotilla.kv.salvage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.persistence.StreamedSnapshot;
 import io.flotilla.raft.LogEntry;
@@ -67,13 +68,13 @@ class ElectionTest {
   @Test
   void aQuarantinedReplicaWinsOnlyIfItIsAlone() {
     groups.meta.apply(LevelProtocol.raise(5, Optional.empty()));
-    assertThat(groups.change(new RegistryCommand.ReplicaQuarantined("g1", "n1", 0))).isTrue();
+    assertThat(groups.change(new RegistryInput.ReplicaQuarantined("g1", "n1", 0))).isTrue();
 
-    Salvage both = Groups.salvage(Stream.of(groups.meta.replica(), parse("n1=111"), parse("n2=11")));
+    Salvage both = Groups.salvage(Stream.of(groups.meta.majority(), parse("n1=111"), parse("n2=11")));
 
     assertThat(both.groups().getFirst().election().winner().place()).isEqualTo("n2");
     assertThat(both.damage()).singleElement().asString().contains("g1 in n1 is quarantined");
-    assertThat(Groups.salvage(Stream.of(groups.meta.replica(), parse("n1=111"))).groups()).hasSize(1);
+    assertThat(Groups.salvage(Stream.of(groups.meta.majority(), parse("n1=111"))).groups()).hasSize(1);
   }
 
   @Test

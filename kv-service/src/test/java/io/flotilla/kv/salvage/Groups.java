@@ -3,6 +3,7 @@ package io.flotilla.kv.salvage;
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.sharding.Shard;
@@ -50,8 +51,8 @@ final class Groups {
   }
 
   /** Returns whether the registry has accepted the command. */
-  boolean change(RegistryCommand command) {
-    return RegistryReply.CODEC.decodeTrusted(meta.apply(RegistryCommand.CODEC.encode(command)))
+  boolean change(RegistryInput command) {
+    return RegistryReply.CODEC.decodeTrusted(meta.apply(RegistryInput.CODEC.encode(command)))
         instanceof RegistryReply.Accepted;
   }
 

@@ -4,6 +4,7 @@ import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.raft.machine.StateMachine;
@@ -33,7 +34,7 @@ final class RegistryWatch {
         boolean isOfSection = command[0] < 0;
         // The machine refuses some commands because of its level, which the registry does not know.
         if (index > latestIndex && !isOfSection && RegistryReply.CODEC.decodeTrusted(reply) instanceof RegistryReply.Accepted) {
-          onCommand(RegistryCommand.CODEC.decodeTrusted(command));
+          onCommand(RegistryInput.CODEC.decodeTrusted(command));
         }
         latestIndex = Math.max(latestIndex, index);
         return reply;
@@ -41,9 +42,9 @@ final class RegistryWatch {
     };
   }
 
-  private void onCommand(RegistryCommand command) {
+  private void onCommand(RegistryInput command) {
     Registry before = latest;
-    latest = before.apply(command).next();
+    latest = RegistryInput.apply(before, command).next();
     for (Shard shard : latest.shards().without(before.shards())) {
       world.check(!shard.start().matches("[^{]*\\{[^}]*}.+"), "Whole units", "%s divides keys with the same tag", shard);
     }

@@ -3,6 +3,7 @@ package io.flotilla.simulation.theatre;
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.check.LastChecksMachine;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.kv.KvCommand;
@@ -53,7 +54,7 @@ final class Payloads {
       return "hash the state for a consistency check";
     }
     return sectionOf(payload).map(section -> "change " + section)
-        .or(() -> decode(KvCommand.CODEC, payload)).or(() -> decode(RegistryCommand.CODEC, payload))
+        .or(() -> decode(KvCommand.CODEC, payload)).or(() -> decode(RegistryInput.CODEC, payload))
         .orElseGet(() -> "a command of " + Words.size(payload.length));
   }
 
