@@ -38,9 +38,11 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Step;
 import io.flotilla.raft.actor.FileSnapshotSpool;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Quarantine;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPaths;
+import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.raft.actor.Watchdog;
@@ -113,7 +115,8 @@ class KvClientTest {
       ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), settings,
           () -> new KvStateMachine("g1", 0), false, _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
           new FileSnapshotSpool(folder.resolve("spool")), Optional.empty(), () -> true, new NodeBudget(settings), Optional.empty(),
-          new Watchdog("n1", settings, RaftClock.system()), _ -> { }, RaftClock.system(),
+          new Watchdog("n1", settings, RaftClock.system()),
+          new ReplicaChecks(), Quarantine.NONE, _ -> { }, RaftClock.system(),
           new SplittableRandom(1), KvClientTest::recordedStep);
       context.spawn(ReplicaSupervisor.create(replica, context.getSystem().ignoreRef()), RaftPaths.groupName("g1"));
       String address = Cluster.get(context.getSystem()).selfMember().address().hostPort().replaceFirst(".*@", "");
