@@ -251,11 +251,22 @@ class RegistryAdminTest {
   }
 
   @Test
-  void theOutcomeOfARepairIsUnknownWhileTheRegistryCannotBeRead() {
+  void theOutcomeOfARepairIsUnknownIfTheRegistryCannotBeReadAfterIt() {
+    assertThat(repairWithoutReadsFrom(meta.registry().number() + 1)).isInstanceOf(AdminReply.OutcomeUnknown.class);
+  }
+
+  @Test
+  void aRepairChangesNothingIfTheRegistryCannotBeReadBeforeIt() {
+    long number = meta.registry().number();
+    assertThat(repairWithoutReadsFrom(number)).isInstanceOf(AdminReply.Unavailable.class);
+    assertThat(meta.registry().number()).isEqualTo(number);
+  }
+
+  private AdminReply repairWithoutReadsFrom(long registryNumber) {
     folderId = "another";
-    admin = admin(request -> request.kind() == GroupRequest.Kind.QUERY
+    admin = admin(request -> request.kind() == GroupRequest.Kind.QUERY && meta.registry().number() >= registryNumber
         ? CompletableFuture.completedFuture(new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER)) : meta.groups.send(request));
-    assertThat(done(admin.repairNode("n1"))).isInstanceOf(AdminReply.OutcomeUnknown.class);
+    return done(admin.repairNode("n1"));
   }
 
   @Test
