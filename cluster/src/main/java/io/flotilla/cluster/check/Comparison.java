@@ -76,7 +76,10 @@ record Comparison(GroupEntry group, long index, SortedMap<String, SortedMap<Stri
   /** The nodes, grouped by their hashes of these parts. */
   private Collection<List<String>> sidesBy(List<String> parts) {
     Map<List<String>, List<String>> sides = new LinkedHashMap<>();
-    hashes.forEach((node, own) -> sides.computeIfAbsent(parts.stream().map(own::get).toList(), _ -> new ArrayList<>()).add(node));
+    for (String node : hashes.keySet()) {
+      Map<String, String> own = hashes.get(node);
+      sides.computeIfAbsent(parts.stream().map(own::get).toList(), _ -> new ArrayList<>()).add(node);
+    }
     return sides.values();
   }
 
