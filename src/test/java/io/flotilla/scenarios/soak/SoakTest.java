@@ -104,11 +104,12 @@ class SoakTest {
   }
 
   /** Does what the fault does. The first round would come only minutes later. */
-  private static void freezeDiskOfFirstHost(List<ProcessHandle> processes) throws IOException, InterruptedException {
+  private void freezeDiskOfFirstHost(List<ProcessHandle> processes) throws IOException, InterruptedException {
     ProcessHandle harness = processes.stream()
         .filter(process -> process.info().commandLine().orElse("").matches("\\S*/java .*soak\\.Main .*")).findFirst().orElseThrow();
     Cli.Result result = Cli.run(new ProcessBuilder("nsenter", "--mount", "--target", Long.toString(harness.pid()), "sh", "-c",
-        "cd /tmp/work/n1 && mountpoint disk && touch frozen && PATH=$PATH:/usr/sbin:/sbin fsfreeze --freeze disk"));
+        "cd /tmp/work/n1 && mountpoint disk && touch frozen && PATH=$PATH:/usr/sbin:/sbin fsfreeze --freeze disk")
+        .directory(folder.toFile()));
     assertThat(result.status()).as(result.err()).isZero();
   }
 
