@@ -20,6 +20,10 @@ final class Destination {
   /** The link for a message, unless it is closed. */
   synchronized Optional<NodeLink> linkForMessage() {
     sentNanos = OptionalLong.of(System.nanoTime());
+    return openLink();
+  }
+
+  synchronized Optional<NodeLink> openLink() {
     if (link.isPresent() && !link.get().isOpen()) {
       link = Optional.empty();
     }

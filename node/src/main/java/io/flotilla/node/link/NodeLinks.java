@@ -86,9 +86,20 @@ public final class NodeLinks {
     });
   }
 
-  /** Whether the link to a node works. Empty if this node has not sent to it recently. */
+  /**
+   * Whether the link to a node works. Empty if this node has not sent to it recently. A missing link is tried again.
+   * Otherwise two nodes that rarely talk would be reported for minutes after their firewall was opened.
+   */
   public Optional<Boolean> isLinked(String address) {
-    return Optional.ofNullable(destinations.get(address)).flatMap(known -> known.isLinked(settings.silenceTimeout().dividedBy(2)));
+    Destination destination = destinations.get(address);
+    if (destination == null) {
+      return Optional.empty();
+    }
+    Optional<Boolean> isLinked = destination.isLinked(settings.silenceTimeout().dividedBy(2));
+    if (isLinked.isPresent() && destination.openLink().isEmpty()) {
+      maybeConnect(address, destination);
+    }
+    return isLinked;
   }
 
   /**

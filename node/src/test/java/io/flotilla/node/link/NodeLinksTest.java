@@ -127,6 +127,16 @@ class NodeLinksTest {
     sendUntilItArrives(a, b, 2);
   }
 
+  @Test
+  void aLinkThatIsReportedAsMissingIsTriedWithoutAnotherMessage() {
+    LinkedSystem a = start(PATIENT);
+    LinkedSystem b = start(PATIENT + "flotilla.remoting.silence-timeout = 2 s");
+    a.sendByLink(b.address, replies(1, 0));
+
+    await(() -> a.links.isLinked(b.address).equals(Optional.of(false)));
+    await(() -> a.links.isLinked(b.address).equals(Optional.of(true)));
+  }
+
   /** A link may close while it still has the message. */
   private static void sendUntilItArrives(LinkedSystem from, LinkedSystem to, long id) {
     await(() -> {
