@@ -6,6 +6,8 @@ import io.flotilla.cluster.placement.PlanStep.Subject;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryFixture;
+import io.flotilla.cluster.registry.RegistryInput;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +60,21 @@ class PlanTest {
     List.of("n1", "n2").forEach(node -> cluster.silences.put(node, Duration.ZERO));
 
     assertThat(cluster.plan(Subject.REPLICAS).getFirst().waitingFor()).contains("most of the remaining voters [n1, n2, n3] have failed");
+  }
+
+  @Test
+  void aGroupThatShrinksForADrainKeepsItsQuarantinedReplica() {
+    for (String node : List.of("n1", "n2", "n3", "n4")) {
+      ModelCluster cluster = new ModelCluster(Collections.nCopies(5, ""), 0, 1);
+      cluster.addGroupOn("g1", cluster.registry.nodes().keySet());
+      long number = cluster.registry.groups().get("g1").peer(node).number();
+      cluster.registry = RegistryFixture.after(cluster.registry, new RegistryInput.ReplicaQuarantined("g1", node, number));
+      cluster.apply(new RegistryCommand.SetNodeState("n5", NodeState.DRAINING));
+
+      cluster.settle(Subject.REPLICAS);
+
+      assertThat(cluster.registry.groups().get("g1").isQuarantinedOn(node)).as(node).isTrue();
+    }
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
+import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -99,6 +100,16 @@ class DiagnosisTest {
         Membership.of(peers("a b w.witness"), peers("learner")), true, 0, 0, 0, 0);
 
     assertThat(new Diagnosis(ids("a"), List.of(new SizedStatus(status, 0, Optional.empty(), 2))).hasLeader()).isEqualTo(hasLeader);
+  }
+
+  @Test
+  void aQuarantinedReplicaIsNoSurvivor() {
+    Registry registry = founded("a b c");
+    Registry marked = RegistryFixture.after(registry, new RegistryInput.ReplicaQuarantined("g1", "b", group(registry).peer("b").number()));
+    Diagnosis diagnosis = new Diagnosis(ids("a"), List.of(status("c", "pre-candidate", 5, Membership.ofVoters(peers("a b c")))));
+
+    assertThat(diagnosis.of(group(registry))).isEqualTo(Condition.UNKNOWN);
+    assertThat(diagnosis.of(group(marked))).isEqualTo(Condition.UNRECOVERABLE);
   }
 
   @Test
