@@ -91,6 +91,7 @@ final class OperatorScenarios {
     Node leader = story.leader();
     story.put(node, "g", "a", "f", "b", "e", "c", "d", "h", "i", "j", "k", "a");
     story.expectSuccess(story.kv.delete(node, KeySpan.only(Kv.bytes("c"))));
+    downloadDuringDeletions(story, node);
     Download first = new Download(story, node);
     leader.crashAfterSending(1 + world.random().nextInt(12));
     story.put(node, "k", "a", "z");
@@ -104,6 +105,17 @@ final class OperatorScenarios {
     story.advance(61_000);
     require(stalled.call.ended().isDone(), EtcdStory.PROGRESS, "a stalled client keeps the node's only snapshot");
     new Download(story, node).expectExactFile();
+  }
+
+  /** A later put would raise the file's revision, and so hide that it was read too late. A deletion does not. */
+  private static void downloadDuringDeletions(EtcdStory story, Node node) {
+    String[] keys = {"y", "x", "w", "v", "u", "t", "s", "r"};
+    story.put(node, keys);
+    Download download = new Download(story, node);
+    for (String key : keys) {
+      story.expectSuccess(story.kv.delete(story.leader(), KeySpan.only(Kv.bytes(key))));
+    }
+    download.expectExactFile();
   }
 
   /** Two of three nodes die. The last one answers at once what needs no majority, and refuses at once what asks for a leader. */

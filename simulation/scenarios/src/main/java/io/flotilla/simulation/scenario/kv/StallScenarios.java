@@ -68,7 +68,8 @@ public final class StallScenarios {
         of("ST16", "WitnessWouldRefuse", group -> group.peers(2).witnesses(1), StallScenarios::witnessWouldRefuse),
         of("ST17", "NeededFollowerReturns", StallScenarios::neededFollowerReturns),
         of("ST18", "WriteNeedsTheHungDisk", group -> group.peers(2).witnesses(1), StallScenarios::writeNeedsTheDisk),
-        of("ST19", "WriteNeedsAFollowerThatIsBehind", group -> group.config(NO_CACHE), StallScenarios::writeNeedsTheJournal));
+        of("ST19", "WriteNeedsAFollowerThatIsBehind", group -> group.config(NO_CACHE), StallScenarios::writeNeedsTheJournal),
+        of("ST20", "FollowersWriteHangs", StallScenarios::followersWriteHangs));
   }
 
   private static Scenario of(String id, String title, Consumer<StallScenarios> plot) {
@@ -130,6 +131,14 @@ public final class StallScenarios {
     KvReply reply = group.await(client.kv().execute(stale));
     require(reply instanceof KvReply.Found, LAW, "a stalled follower answers a stale read with %s", reply);
     expectSameLeader();
+  }
+
+  /** The write itself shows the stall, before a probe can. */
+  private void followersWriteHangs() {
+    PeerId follower = followers.getFirst();
+    freeze(follower);
+    writeFor(Duration.ofMillis(5_400));
+    require(isStalled(follower), LAW, "%s has not noticed that its write hangs", follower);
   }
 
   private void equallySlowDisks() {
