@@ -111,6 +111,17 @@ final class Following {
   }
 
   /**
+   * The leader of this term has committed up to {@code leaderCommit}. This log equals the leader's up to any entry of this term
+   * (§5.3). An entry of another term may still be replaced.
+   */
+  static Step onCommitted(RaftState state, long leaderCommit) {
+    long heldIndex = Math.min(leaderCommit, state.log().lastIndex());
+    boolean isProven = heldIndex > state.commitIndex() && state.log().termAt(heldIndex) == state.currentTerm();
+    boolean mayApply = state.role() instanceof Role.Follower && !isInstalling(state) && !state.isStalled();
+    return isProven && mayApply ? commit(state, heldIndex) : Step.to(state);
+  }
+
+  /**
    * Acknowledges entries once they are durable. A heartbeat is answered at once: the reply confirms the leadership for reads. It reports only
    * what is already durable, so it need not wait for the disk.
    */

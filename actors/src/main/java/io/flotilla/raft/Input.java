@@ -18,9 +18,13 @@ public sealed interface Input {
   /**
    * Asks which index must be applied before a read is linearizable. Answered by {@link Effect.ReadReady} or {@link Effect.ReadRefused}.
    *
-   * @param readId chosen by the caller, unique among its pending reads
+   * @param readId chosen by the caller. It must not be used again, even after a restart. Otherwise a late answer of the leader
+   *     could serve a newer read
    */
   record Read(long readId, ReadMode mode) implements Input {}
+
+  /** Queries have arrived that wait for the next commits, or that must see what this node has just written. */
+  record CommitsAwaited() implements Input {}
 
   record Received(RaftMessage message) implements Input {}
 
@@ -80,6 +84,8 @@ public sealed interface Input {
   enum ReadMode {
     /** A majority confirms the leadership after the read has arrived (§8). */
     READ_INDEX,
+    /** The same, but a follower asks its leader for the index. All members must be at level 5. */
+    READ_INDEX_ANYWHERE,
     /**
      * A majority confirmed the leadership less than a lease ago. This relies on clocks whose rates differ by a bounded factor (thesis §6.4.1).
      */

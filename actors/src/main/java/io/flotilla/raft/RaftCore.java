@@ -12,8 +12,8 @@ import java.util.Set;
  * any monotonic clock.
  *
  * <p>This class passes each input to its handler, compares terms first, and checks the invariants of a step. The handlers are in
- * {@link Elections}, {@link Following}, {@link Replication}, {@link Reads}, {@link MembershipChanges}, {@link Transfers}, {@link Resting} and
- * {@link Stalls}.
+ * {@link Elections}, {@link Following}, {@link Replication}, {@link Reads}, {@link FollowerReads}, {@link CommitNotices},
+ * {@link MembershipChanges}, {@link Transfers}, {@link Resting} and {@link Stalls}.
  */
 public final class RaftCore {
   private RaftCore() {}
@@ -24,6 +24,7 @@ public final class RaftCore {
       case Input.Started _ -> onStarted(state, nowNanos);
       case Input.Propose propose -> Replication.onPropose(state, propose, nowNanos);
       case Input.Read read -> Reads.onRead(state, read, nowNanos);
+      case Input.CommitsAwaited _ -> CommitNotices.onCommitsAwaited(state, nowNanos);
       case Input.Received(var message) -> onMessage(state, message, nowNanos);
       case Input.TimerFired(var timer) -> onTimer(state, timer, nowNanos);
       case Input.Observed(var observations) -> Stalls.onObserved(state, observations);
@@ -41,7 +42,8 @@ public final class RaftCore {
       case Input.TransferLeadership transfer -> Transfers.onTransferLeadership(state, transfer, nowNanos);
       case Input.DeclareLost(var nodes) -> Replication.maybeCommit(state.withLostNodes(nodes), nowNanos);
     };
-    Step step = Resting.review(state, input, Witnesses.review(maybeForgetLost(handled), input, nowNanos));
+    Step reviewed = Resting.review(state, input, Witnesses.review(maybeForgetLost(handled), input, nowNanos));
+    Step step = FollowerReads.review(state, reviewed, nowNanos);
     checkLaws(state, step.next());
     return withRoleChange(state, input, step);
   }
@@ -127,7 +129,7 @@ public final class RaftCore {
           new RaftMessage.VoteRefused(state.currentTerm(), state.self())));
       case RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _, RaftMessage.SnapshotChunkAccepted _, RaftMessage.TimeoutNow _,
           RaftMessage.VoteGranted _, RaftMessage.VoteRefused _, RaftMessage.PreVote _, RaftMessage.PreVoteGranted _,
-          RaftMessage.PreVoteRefused _ -> Step.to(state);
+          RaftMessage.PreVoteRefused _, RaftMessage.ForReads _ -> Step.to(state);
     };
   }
 
@@ -142,6 +144,10 @@ public final class RaftCore {
       case RaftMessage.SnapshotChunkAccepted accepted ->
         Replication.onSnapshotChunkAccepted(state, accepted, nowNanos);
       case RaftMessage.TimeoutNow _ -> Elections.onTimeoutNow(state);
+      case RaftMessage.AskReadIndex ask -> Reads.onAskReadIndex(state, ask, nowNanos);
+      case RaftMessage.ReadIndex answer -> FollowerReads.onReadIndex(state, answer);
+      case RaftMessage.AskCommitNotices ask -> CommitNotices.onAsk(state, ask, nowNanos);
+      case RaftMessage.CommitNotice notice -> Following.onCommitted(state, notice.commitIndex());
       case RaftMessage.VoteRefused _ -> Step.to(state);
       case RaftMessage.PreVoteRefused _ -> Elections.onPreVoteRefused(state);
       case RaftMessage.PreVote _, RaftMessage.PreVoteGranted _ ->

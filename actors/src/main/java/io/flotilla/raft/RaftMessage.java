@@ -1,5 +1,6 @@
 package io.flotilla.raft;
 
+import io.flotilla.codec.Since;
 import java.util.List;
 
 /**
@@ -28,6 +29,10 @@ public sealed interface RaftMessage {
       case InstallSnapshot chunk -> chunk.leaderId();
       case SnapshotChunkAccepted accepted -> accepted.followerId();
       case TimeoutNow now -> now.leaderId();
+      case AskReadIndex ask -> ask.followerId();
+      case ReadIndex index -> index.leaderId();
+      case AskCommitNotices ask -> ask.followerId();
+      case CommitNotice notice -> notice.leaderId();
     };
   }
 
@@ -110,4 +115,23 @@ public sealed interface RaftMessage {
 
   /** The leader asks the receiver to campaign at once and take over (thesis §3.10). */
   record TimeoutNow(long term, PeerId leaderId) implements RaftMessage {}
+
+  /** The messages that let a follower serve reads (thesis §6.4). */
+  sealed interface ForReads extends RaftMessage {}
+
+  /** A read has arrived at the follower, which is still in this term. So the message also confirms the leadership for that read. */
+  @Since(5)
+  record AskReadIndex(long term, PeerId followerId, long readId) implements ForReads {}
+
+  /** The read must see the entry at {@code readIndex}, which is committed and has this term. */
+  @Since(5)
+  record ReadIndex(long term, PeerId leaderId, long readId, long readIndex) implements ForReads {}
+
+  /** The follower has queries that depend on how soon it learns of commits. */
+  @Since(5)
+  record AskCommitNotices(long term, PeerId followerId) implements ForReads {}
+
+  /** The entry at {@code commitIndex} is committed, and has this term. */
+  @Since(5)
+  record CommitNotice(long term, PeerId leaderId, long commitIndex) implements ForReads {}
 }

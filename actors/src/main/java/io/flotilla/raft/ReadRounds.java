@@ -3,6 +3,7 @@ package io.flotilla.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads that wait until a majority confirms the leadership (§8). One round serves all reads that arrived before it started.
@@ -10,37 +11,70 @@ import java.util.Optional;
  * @param round the latest round. Heartbeats and appends carry its number
  * @param roundStartedNanos when that round started
  * @param confirmedNanos when the latest round that a majority answered started. The lease is counted from there
- * @param inRound the reads that the current round will serve; empty if no read waits for it
+ * @param quickestNanos the shortest time that a round of this term has taken, which is about one round trip
+ * @param open the rounds that are not confirmed yet, the oldest first. A round without reads is replaced by the next one
  * @param waiting the reads for the next round
  * @param leaseForfeited a successor was told to campaign despite the lease, so there are no lease reads for the rest of the term (thesis
  *     §6.4.1)
  */
-public record ReadRounds(long round, long roundStartedNanos, Optional<Long> confirmedNanos, List<Long> inRound, List<Long> waiting,
-    boolean leaseForfeited) {
-  static final ReadRounds NONE = new ReadRounds(0, 0, Optional.empty(), List.of(), List.of(), false);
+public record ReadRounds(long round, long roundStartedNanos, Optional<Long> confirmedNanos, long quickestNanos, List<Round> open,
+    List<Reader> waiting, boolean leaseForfeited) {
+  /** A read of the leader itself, or of a follower. */
+  public record Reader(PeerId replica, long readId) {}
+
+  public record Round(long number, long startedNanos, List<Reader> readers) {}
+
+  static final ReadRounds NONE = new ReadRounds(0, 0, Optional.empty(), Long.MAX_VALUE, List.of(), List.of(), false);
+
+  private static final long NANOS_PER_ROUND = 1_000_000;
+  private static final int MAX_OPEN_ROUNDS = 16;
 
   public ReadRounds {
-    inRound = List.copyOf(inRound);
+    open = List.copyOf(open);
     waiting = List.copyOf(waiting);
   }
 
-  ReadRounds withWaiting(long readId) {
-    List<Long> more = new ArrayList<>(waiting);
-    more.add(readId);
-    return new ReadRounds(round, roundStartedNanos, confirmedNanos, inRound, more, leaseForfeited);
+  /** Whether reads wait for a round that has started. */
+  public boolean isServing() {
+    return !open.isEmpty() && !open.getFirst().readers().isEmpty();
+  }
+
+  /**
+   * Each millisecond of a round trip allows one more round at a time. So across zones a read need not wait for the round of
+   * another read, and on a fast network the batches stay large.
+   */
+  boolean hasRoom() {
+    long more = quickestNanos == Long.MAX_VALUE ? 0 : quickestNanos / NANOS_PER_ROUND;
+    return !isServing() || open.size() < Math.min(1 + more, MAX_OPEN_ROUNDS);
+  }
+
+  /** All reads that have no answer yet. */
+  List<Reader> readers() {
+    return Stream.concat(open.stream().flatMap(started -> started.readers().stream()), waiting.stream()).toList();
+  }
+
+  ReadRounds withWaiting(Reader reader) {
+    List<Reader> more = new ArrayList<>(waiting);
+    more.add(reader);
+    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, more, leaseForfeited);
   }
 
   /** Starts the next round. It serves the waiting reads if {@code serves}. */
   ReadRounds next(boolean serves, long nowNanos) {
-    return new ReadRounds(round + 1, nowNanos, confirmedNanos, serves ? waiting : List.of(), serves ? List.of() : waiting, leaseForfeited);
+    List<Round> rounds = new ArrayList<>(isServing() ? open : List.of());
+    rounds.add(new Round(round + 1, nowNanos, serves ? waiting : List.of()));
+    return new ReadRounds(round + 1, nowNanos, confirmedNanos, quickestNanos, rounds, serves ? List.of() : waiting, leaseForfeited);
   }
 
-  /** A majority answered the current round. */
-  ReadRounds confirmed() {
-    return new ReadRounds(round, roundStartedNanos, Optional.of(roundStartedNanos), List.of(), waiting, leaseForfeited);
+  /** A majority has answered the oldest open round. A leader that confirms it alone learns nothing about the network. */
+  ReadRounds confirmed(long nowNanos) {
+    long startedNanos = open.getFirst().startedNanos();
+    long quickest = nowNanos > startedNanos ? Math.min(quickestNanos, nowNanos - startedNanos) : quickestNanos;
+    return new ReadRounds(round, roundStartedNanos, Optional.of(startedNanos), quickest, open.subList(1, open.size()), waiting,
+        leaseForfeited);
   }
 
   ReadRounds withoutLease() {
-    return new ReadRounds(round, roundStartedNanos, confirmedNanos, inRound, waiting, true);
+    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, waiting, true);
   }
 }

@@ -11,16 +11,39 @@ import java.util.Optional;
  * reads. A round is a numbered heartbeat. Every answer to it confirms the leadership of the term, even one that refuses the append.
  */
 final class Reads {
+  /** Followers repeat their questions while a leader cannot commit. It drops the later ones, and they time out. */
+  private static final int MAX_WAITING = 4096;
+
   private Reads() {}
 
   static Step onRead(RaftState state, Input.Read read, long nowNanos) {
     if (!(state.role() instanceof Role.Leader leader)) {
-      return Step.to(state, new Effect.ReadRefused(List.of(read.readId()), state.leaderId()));
+      return FollowerReads.onRead(state, read, nowNanos);
     }
     if (read.mode() == Input.ReadMode.LEASE && holdsLease(state, leader, nowNanos)) {
       return Step.to(state, new Effect.ReadReady(List.of(read.readId()), state.commitIndex()));
     }
-    return maybeBeginRound(state.withRole(leader.withReads(leader.reads().withWaiting(read.readId()))), nowNanos);
+    return awaitRound(state, leader, new ReadRounds.Reader(state.self(), read.readId()), nowNanos);
+  }
+
+  /**
+   * The follower was in this term after its read had arrived, and this leader still is. If the two are a quorum, no later
+   * leader can have been elected before the read.
+   */
+  static Step onAskReadIndex(RaftState state, RaftMessage.AskReadIndex ask, long nowNanos) {
+    if (!(state.role() instanceof Role.Leader leader) || !leader.followers().containsKey(ask.followerId())) {
+      return Step.to(state);
+    }
+    ReadRounds.Reader reader = new ReadRounds.Reader(ask.followerId(), ask.readId());
+    boolean areQuorum = state.hasQuorum(peer -> peer.equals(state.self()) || peer.equals(ask.followerId()));
+    if (areQuorum && knowsWhatIsCommitted(state, leader)) {
+      return serve(state, List.of(reader));
+    }
+    return leader.reads().waiting().size() < MAX_WAITING ? awaitRound(state, leader, reader, nowNanos) : Step.to(state);
+  }
+
+  private static Step awaitRound(RaftState state, Role.Leader leader, ReadRounds.Reader reader, long nowNanos) {
+    return maybeBeginRound(state.withRole(leader.withReads(leader.reads().withWaiting(reader))), nowNanos);
   }
 
   private static boolean holdsLease(RaftState state, Role.Leader leader, long nowNanos) {
@@ -30,14 +53,14 @@ final class Reads {
   }
 
   /** A leader may lack the commit index of its predecessor until its own no-op is committed (§8). */
-  private static boolean knowsWhatIsCommitted(RaftState state, Role.Leader leader) {
+  static boolean knowsWhatIsCommitted(RaftState state, Role.Leader leader) {
     return state.commitIndex() >= leader.termStartIndex();
   }
 
-  /** Starts a round for the waiting reads. If a round is in progress, they wait for the next one. */
+  /** Starts a round for the waiting reads. If too many are in progress, they wait for the end of one. */
   static Step maybeBeginRound(RaftState state, long nowNanos) {
     if (!(state.role() instanceof Role.Leader leader) || leader.reads().waiting().isEmpty()
-        || !leader.reads().inRound().isEmpty() || !knowsWhatIsCommitted(state, leader)) {
+        || !leader.reads().hasRoom() || !knowsWhatIsCommitted(state, leader)) {
       return Step.to(state);
     }
     return Replication.sendHeartbeats(withNextRound(state, leader, nowNanos), followersToAsk(state, leader, nowNanos))
@@ -82,7 +105,7 @@ final class Reads {
    */
   static Step renewRound(RaftState state, long nowNanos) {
     Role.Leader leader = Replication.leader(state);
-    return leader.reads().inRound().isEmpty()
+    return !leader.reads().isServing()
         ? Step.to(withNextRound(state, leader, nowNanos)).then(next -> maybeConfirm(next, nowNanos))
         : maybeConfirm(state, nowNanos);
   }
@@ -91,23 +114,40 @@ final class Reads {
     return state.withRole(leader.withReads(leader.reads().next(knowsWhatIsCommitted(state, leader), nowNanos)));
   }
 
-  /** Once a quorum has answered the round, its reads may see everything that is committed by now. */
+  /** Once a quorum has answered a round or a later one, its reads may see everything that is committed by now. */
   static Step maybeConfirm(RaftState state, long nowNanos) {
     if (!(state.role() instanceof Role.Leader leader)) {
       return Step.to(state);
     }
     ReadRounds reads = leader.reads();
-    boolean confirmedBefore = reads.confirmedNanos().equals(Optional.of(reads.roundStartedNanos()))
-        && reads.inRound().isEmpty();
-    if (reads.round() == RaftMessage.NO_ROUND || confirmedBefore || !state.hasQuorum(peer -> peer.equals(state.self())
-        || leader.followers().get(peer).acknowledgedRound() >= reads.round())) {
+    if (reads.open().isEmpty() || !isAnswered(state, leader, reads.open().getFirst().number())) {
       return Step.to(state);
     }
-    RaftState confirmed = state.withRole(leader.withReads(reads.confirmed()));
-    Step step = reads.inRound().isEmpty()
-        ? Step.to(confirmed)
-        : Step.to(confirmed, new Effect.ReadReady(reads.inRound(), state.commitIndex()));
-    return step.then(next -> maybeBeginRound(next, nowNanos));
+    return serve(state.withRole(leader.withReads(reads.confirmed(nowNanos))), reads.open().getFirst().readers())
+        .then(next -> maybeConfirm(next, nowNanos))
+        .then(next -> maybeBeginRound(next, nowNanos));
+  }
+
+  private static boolean isAnswered(RaftState state, Role.Leader leader, long round) {
+    return state.hasQuorum(peer -> peer.equals(state.self()) || leader.followers().get(peer).acknowledgedRound() >= round);
+  }
+
+  private static Step serve(RaftState state, List<ReadRounds.Reader> readers) {
+    long readIndex = state.commitIndex();
+    List<Effect> effects = new ArrayList<>();
+    List<Long> own = new ArrayList<>();
+    for (ReadRounds.Reader reader : readers) {
+      if (reader.replica().equals(state.self())) {
+        own.add(reader.readId());
+      } else {
+        effects.add(new Effect.Send(reader.replica(),
+            new RaftMessage.ReadIndex(state.currentTerm(), state.self(), reader.readId(), readIndex)));
+      }
+    }
+    if (!own.isEmpty()) {
+      effects.add(new Effect.ReadReady(own, readIndex));
+    }
+    return new Step(state, effects);
   }
 
   /**

@@ -339,7 +339,7 @@ final class Replication {
       return MembershipChanges.advance(state, nowNanos);
     }
     List<LogEntry> entries = state.log().entries(state.commitIndex() + 1, index);
-    return Step.to(state.withCommitIndex(index), new Effect.ApplyCommitted(entries))
+    return CommitNotices.send(state.withCommitIndex(index), nowNanos).and(new Effect.ApplyCommitted(entries))
         .then(next -> Reads.maybeBeginRound(next, nowNanos))
         .then(next -> MembershipChanges.advance(next, nowNanos));
   }

@@ -34,7 +34,7 @@ public final class Resting {
 
   /** Only heartbeats repeat lost entries and lost confirmation rounds. */
   private static boolean hasWork(RaftState state, Role.Leader leader) {
-    return state.commitIndex() < state.log().lastIndex() || !leader.reads().inRound().isEmpty()
+    return state.commitIndex() < state.log().lastIndex() || leader.reads().isServing()
         || leader.change().isPresent() || leader.transfer().isPresent();
   }
 
@@ -65,9 +65,9 @@ public final class Resting {
   }
 
   private static boolean isRoutine(Input input) {
-    return input instanceof Input.TimerFired || input instanceof Input.Observed
-        || input instanceof Input.Received(RaftMessage.AppendAccepted _)
-        || (input instanceof Input.Read read && read.mode() == Input.ReadMode.READ_INDEX); // It sends its own round.
+    return input instanceof Input.TimerFired || input instanceof Input.Observed || input instanceof Input.CommitsAwaited
+        || input instanceof Input.Received(RaftMessage.AppendAccepted _) || input instanceof Input.Received(RaftMessage.ForReads _)
+        || (input instanceof Input.Read read && read.mode() != Input.ReadMode.LEASE); // It sends its own round.
   }
 
   /** Whether a heartbeat of this resting leader would change nothing at this follower. */

@@ -47,8 +47,8 @@ final class RoleChanges {
   private static Step stepDown(RaftState state, Role.Leader leader, Optional<PeerId> leaderId) {
     List<Effect> effects = new ArrayList<>(List.of(new Effect.CancelTimer(Timer.HEARTBEAT),
         new Effect.CancelTimer(Timer.CHECK_QUORUM), new Effect.CancelTimer(Timer.TRANSFER), electionTimer(state)));
-    List<Long> reads = new ArrayList<>(leader.reads().inRound());
-    reads.addAll(leader.reads().waiting());
+    List<Long> reads = leader.reads().readers().stream()
+        .filter(reader -> reader.replica().equals(state.self())).map(ReadRounds.Reader::readId).toList();
     if (!reads.isEmpty()) {
       effects.add(new Effect.ReadRefused(reads, leaderId));
     }

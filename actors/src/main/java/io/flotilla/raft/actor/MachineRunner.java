@@ -238,7 +238,7 @@ final class MachineRunner {
   /** A query changes nothing, so a failure affects only its client. If it stopped this replica, a retry would stop the next one. */
   private Optional<Reply> answer(WaitingQuery waiting) {
     try {
-      return machine.query(waiting.read().query()).map(result -> new Reply.Answered(waiting.read().requestId(), result));
+      return machine.query(waiting.read().query()).map(result -> waiting.answer(lastApplied, result));
     } catch (RuntimeException | AssertionError | StackOverflowError bug) {
       LOG.error("{}: a query failed", replica, bug);
       return Optional.of(new Reply.Failed(waiting.read().requestId()));

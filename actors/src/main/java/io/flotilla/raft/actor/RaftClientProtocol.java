@@ -1,5 +1,6 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.codec.Since;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -43,6 +44,22 @@ public final class RaftClientProtocol {
       }
     }
 
+    /**
+     * A query of a node that must not go back in time. Its answer is {@link Reply.Applied}, with the index that it has seen.
+     *
+     * @param floor the highest index that the node has seen. A replica that has not committed it makes the query linearizable
+     * @param isLocal whether the replica is on that node, and is asked instead of the leader. It refuses if it has not caught up
+     */
+    @Since(IndexedRead.LEVEL)
+    record IndexedRead(Read read, long floor, boolean isLocal) implements Request {
+      public static final int LEVEL = 5;
+
+      @Override
+      public long requestId() {
+        return read.requestId();
+      }
+    }
+
     /** What a query must see. */
     enum ReadMode {
       /** Every write acknowledged before the query was sent (ReadIndex, Raft §8). */
@@ -69,7 +86,7 @@ public final class RaftClientProtocol {
 
     /**
      * The command was committed and applied at {@code index}. The state machine returned {@code result}. The index is 0 if the state machine's
-     * check refused the command before it reached the log.
+     * check refused the command before it reached the log. This is also the answer to a {@link Request.IndexedRead}.
      */
     record Applied(long requestId, long index, byte[] result) implements Reply {}
 

@@ -24,7 +24,6 @@ import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,8 +93,6 @@ public final class RaftPeer {
 
   private static final Duration DECLARATION_LASTS = Duration.ofMinutes(1);
 
-  /** Further reads are refused as overloaded. */
-  private static final long MAX_WAITING_READS = 50_000;
 
   /** Size of the entries in one journal event. A larger write forms an event of its own. */
   private static final long MAX_WRITE_BYTES = 4 << 20;
@@ -108,7 +105,7 @@ public final class RaftPeer {
   private final TimerScheduler<Command> timers;
   private final WriteQueue writeQueue;
   private final WaitingProposals proposals = new WaitingProposals();
-  private final WaitingReads reads = new WaitingReads();
+  private final WaitingReads reads;
   private final NodeBudget.Share budget;
   private final Admission admission;
   private final PushBack pushBack;
@@ -144,6 +141,7 @@ public final class RaftPeer {
     context.watch(machine);
     context.watch(log);
     this.timers = timers;
+    this.reads = new WaitingReads(replica.random());
     this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES, replica.watchdog().disk());
     this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
     this.admission = new Admission(replica, budget);
@@ -391,8 +389,7 @@ public final class RaftPeer {
     ActorRef<Replies> replyTo = requests.replyTo();
     ReplyBatches atOnce = new ReplyBatches();
     List<Input.Proposal> proposed = new ArrayList<>();
-    Map<Request.ReadMode, List<Request.Read>> accepted = new EnumMap<>(Request.ReadMode.class);
-    long roomForReads = MAX_WAITING_READS - reads.unanswered();
+    ArrivedReads arrived = new ArrivedReads(state, reads.unanswered(), replyTo, atOnce);
     for (Request request : requests.requests()) {
       switch (request) {
         case Request.AskWhetherLeader ask -> atOnce.add(replyTo, leadership(state, ask));
@@ -404,28 +401,23 @@ public final class RaftPeer {
             proposed.add(proposals.submit(propose, replyTo));
           }
         }
-        case Request.Read read -> {
-          if (roomForReads-- > 0) {
-            accepted.computeIfAbsent(read.mode(), _ -> new ArrayList<>()).add(read);
-          } else {
-            atOnce.add(replyTo, new Reply.Overloaded(read.requestId(), false));
-          }
-        }
+        case Request.Read read -> arrived.add(read);
+        case Request.IndexedRead read -> arrived.add(read);
       }
     }
     atOnce.send();
-    RaftState next = state;
-    if (!proposed.isEmpty()) {
-      next = step(next, new Input.Propose(proposed));
+    return running(onReads(proposed.isEmpty() ? state : step(state, new Input.Propose(proposed)), arrived));
+  }
+
+  private RaftState onReads(RaftState state, ArrivedReads arrived) {
+    RaftState next = arrived.awaitCommits() ? step(state, new Input.CommitsAwaited()) : state;
+    for (var batch : arrived.toConfirm().entrySet()) {
+      next = step(next, reads.submit(batch.getValue(), batch.getKey()));
     }
-    for (Map.Entry<Request.ReadMode, List<Request.Read>> batch : accepted.entrySet()) {
-      switch (batch.getKey()) {
-        case LINEARIZABLE -> next = step(next, new Input.Read(reads.submit(batch.getValue(), replyTo), Input.ReadMode.READ_INDEX));
-        case LEASE -> next = step(next, new Input.Read(reads.submit(batch.getValue(), replyTo), Input.ReadMode.LEASE));
-        case STALE -> machine.tell(reads.stale(batch.getValue(), replyTo));
-      }
+    if (!arrived.unconfirmed().isEmpty()) {
+      machine.tell(reads.unconfirmed(arrived.unconfirmed()));
     }
-    return running(next);
+    return next;
   }
 
   /** During a leadership transfer the leader refuses commands, so it does not report itself as the leader. */

@@ -3,6 +3,7 @@ package io.flotilla.raft.actor;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.SlowWork;
@@ -70,8 +71,12 @@ final class StateMachineActor {
 
   record WaitingProposal(long index, long requestId, ActorRef<Replies> replyTo) {}
 
-  /** A query that is allowed to see the state now. */
-  record WaitingQuery(Request.Read read, ActorRef<Replies> replyTo) {}
+  /** A query that is allowed to see the state now. {@code isIndexed}: it came as a {@link Request.IndexedRead}. */
+  record WaitingQuery(Request.Read read, boolean isIndexed, ActorRef<Replies> replyTo) {
+    Reply answer(long lastApplied, byte[] result) {
+      return isIndexed ? new Reply.Applied(read.requestId(), lastApplied, result) : new Reply.Answered(read.requestId(), result);
+    }
+  }
 
   /** Messages to this replica's own {@link RaftPeer}. */
   sealed interface Report extends RaftPeer.Command {}

@@ -1,50 +1,59 @@
 package io.flotilla.raft.actor;
 
-import io.flotilla.raft.actor.RaftClientProtocol.Replies;
+import io.flotilla.raft.Input;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
-import io.flotilla.raft.actor.RaftClientProtocol.Request;
+import io.flotilla.raft.actor.StateMachineActor.WaitingQuery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.random.RandomGenerator;
 
 /**
  * Reads that wait until they are linearizable. All reads of one message share one id. Also counts the reads that are not yet answered. Not
  * thread-safe.
  */
 final class WaitingReads {
-  private record Batch(List<Request.Read> queries, ActorRef<Replies> replyTo) {}
-
-  private final Map<Long, Batch> waiting = new HashMap<>();
+  private final Map<Long, List<WaitingQuery>> waiting = new HashMap<>();
+  private final RandomGenerator random;
+  private boolean hasRandomIds;
   private long nextReadId;
   private long unanswered;
+
+  WaitingReads(RandomGenerator random) {
+    this.random = random;
+  }
 
   /** Number of reads that are not yet answered, here and in the state machine's mailbox. */
   long unanswered() {
     return unanswered;
   }
 
-  /** Stores the queries under one id, which the core uses for them. */
-  long submit(List<Request.Read> queries, ActorRef<Replies> replyTo) {
+  /**
+   * Stores the queries under one id, which the core uses for them. Ids that may leave the replica begin at a random number.
+   * Otherwise the leader's answer to an earlier run of this replica could serve a read of this run.
+   */
+  Input.Read submit(List<WaitingQuery> queries, Input.ReadMode mode) {
+    if (mode == Input.ReadMode.READ_INDEX_ANYWHERE && !hasRandomIds) {
+      hasRandomIds = true;
+      nextReadId += random.nextLong(Long.MAX_VALUE / 2);
+    }
     unanswered += queries.size();
-    waiting.put(nextReadId, new Batch(queries, replyTo));
-    return nextReadId++;
+    waiting.put(nextReadId, queries);
+    return new Input.Read(nextReadId++, mode);
   }
 
   /** Queries for the state machine that the core need not confirm. */
-  StateMachineActor.Query stale(List<Request.Read> queries, ActorRef<Replies> replyTo) {
+  StateMachineActor.Query unconfirmed(List<WaitingQuery> queries) {
     unanswered += queries.size();
-    List<StateMachineActor.WaitingQuery> ready = new ArrayList<>(queries.size());
-    addTo(ready, new Batch(queries, replyTo));
-    return new StateMachineActor.Query(ready);
+    return new StateMachineActor.Query(queries);
   }
 
   /** The queries with these ids, for the state machine. */
   StateMachineActor.Query onReady(List<Long> readIds) {
-    List<StateMachineActor.WaitingQuery> ready = new ArrayList<>();
+    List<WaitingQuery> ready = new ArrayList<>();
     for (Long readId : readIds) {
-      addTo(ready, waiting.remove(readId));
+      ready.addAll(waiting.remove(readId));
     }
     return new StateMachineActor.Query(ready);
   }
@@ -52,20 +61,14 @@ final class WaitingReads {
   void onRefused(List<Long> readIds) {
     ReplyBatches replies = new ReplyBatches();
     for (Long readId : readIds) {
-      Batch batch = waiting.remove(readId);
-      unanswered -= batch.queries.size();
-      batch.queries.forEach(query -> replies.add(batch.replyTo, new Reply.NotLeader(query.requestId())));
+      List<WaitingQuery> queries = waiting.remove(readId);
+      unanswered -= queries.size();
+      queries.forEach(query -> replies.add(query.replyTo(), new Reply.NotLeader(query.read().requestId())));
     }
     replies.send();
   }
 
   void onAnswered(long count) {
     unanswered -= count;
-  }
-
-  private static void addTo(List<StateMachineActor.WaitingQuery> ready, Batch batch) {
-    for (Request.Read query : batch.queries) {
-      ready.add(new StateMachineActor.WaitingQuery(query, batch.replyTo));
-    }
   }
 }

@@ -41,13 +41,15 @@ public final class RaftKryo implements KryoModule {
       RaftPeer.ChangeMembership.class, RaftPeer.TransferLeadership.class, RaftPeer.GetStatus.class, ReplicaStatus.class,
       ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
       RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
-      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class, RaftPeer.DeclareLost.class) {};
+      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class, RaftPeer.DeclareLost.class,
+      RaftMessage.AskCommitNotices.class) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {
     registerAppends(kryo);
     registerRequests(kryo, ActorRefResolver.get(Adapter.toTyped(system)));
     registerReplies(kryo);
+    registerFollowerReads(kryo);
     others.register(kryo, system);
   }
 
@@ -139,6 +141,38 @@ public final class RaftKryo implements KryoModule {
           Wire.writeBytes(out, it.result());
         },
         (_, in) -> new Reply.Answered(number(in), Wire.readBytes(in)));
+  }
+
+  private static void registerFollowerReads(Kryo kryo) {
+    add(kryo, 205, RaftMessage.AskReadIndex.class,
+        (_, out, it) -> {
+          number(out, it.term());
+          peer(out, it.followerId());
+          number(out, it.readId());
+        },
+        (_, in) -> new RaftMessage.AskReadIndex(number(in), peer(in), number(in)));
+    add(kryo, 206, RaftMessage.ReadIndex.class,
+        (_, out, it) -> {
+          number(out, it.term());
+          peer(out, it.leaderId());
+          number(out, it.readId());
+          number(out, it.readIndex());
+        },
+        (_, in) -> new RaftMessage.ReadIndex(number(in), peer(in), number(in), number(in)));
+    add(kryo, 207, RaftMessage.CommitNotice.class,
+        (_, out, it) -> {
+          number(out, it.term());
+          peer(out, it.leaderId());
+          number(out, it.commitIndex());
+        },
+        (_, in) -> new RaftMessage.CommitNotice(number(in), peer(in), number(in)));
+    add(kryo, 216, Request.IndexedRead.class,
+        (k, out, it) -> {
+          k.writeObject(out, it.read());
+          number(out, it.floor());
+          out.writeBoolean(it.isLocal());
+        },
+        (k, in) -> new Request.IndexedRead(k.readObject(in, Request.Read.class), number(in), in.readBoolean()));
   }
 
   private static <T> void add(Kryo kryo, int id, Class<T> type, Wire.Writer<T> writer, Wire.Reader<T> reader) {

@@ -22,14 +22,21 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     QUERY,
     /** The same, but it waits until the state machine has what it asks for, or until the time limit. */
     LONG_QUERY,
-    /** A long query for which an outdated answer does no harm. The leader confirms its leadership only if the first wait brings no answer. */
+    /** An {@link #UNCONFIRMED_QUERY} that waits. If the first wait brings no answer, it becomes a {@link #LONG_QUERY}. */
     LONG_UNCONFIRMED_QUERY,
     /** Like {@link #QUERY} without a round of messages, but only if clocks drift less than configured. */
     LEASE_QUERY,
     /** A query that any replica may answer from its current state, which may be outdated. */
     STALE_QUERY,
     /** A long query that may take a second to notice a dead leader. So it is repeated less often. */
-    BACKGROUND_QUERY
+    BACKGROUND_QUERY,
+    /**
+     * A query that sees all that this node's earlier requests have seen or written, but perhaps not the latest writes of other nodes.
+     * The local replica answers it without a message. Below level 5, and in an external client, it is a {@link #QUERY}.
+     */
+    UNCONFIRMED_QUERY,
+    /** A {@link #QUERY} that only the leader answers. It is for state that a follower loses when it installs a snapshot. */
+    LEADER_QUERY
   }
 
   boolean isCommand() {
@@ -39,6 +46,11 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
   /** Whether any replica may answer. */
   boolean isStale() {
     return kind == Kind.STALE_QUERY;
+  }
+
+  /** Whether this node's replica may answer instead of the leader. A lease needs one round trip even with five voters. */
+  boolean mayBeLocal() {
+    return !isCommand() && !isStale() && kind != Kind.LEASE_QUERY && kind != Kind.LEADER_QUERY;
   }
 
   /** Whether a read window bounds how many are in progress. Long queries would block it for others. */
@@ -63,12 +75,19 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     return switch (kind) {
       case COMMAND -> new Request.Propose(requestId, payload, false);
       case RECLAIMING_COMMAND -> new Request.Propose(requestId, payload, true);
-      case QUERY -> new Request.Read(requestId, payload);
+      case QUERY, UNCONFIRMED_QUERY, LEADER_QUERY -> new Request.Read(requestId, payload);
       case LONG_QUERY, BACKGROUND_QUERY -> new Request.Read(requestId, Request.ReadMode.LINEARIZABLE, payload, waitMillis);
       case LONG_UNCONFIRMED_QUERY ->
           new Request.Read(requestId, isFirstAttempt ? Request.ReadMode.STALE : Request.ReadMode.LINEARIZABLE, payload, waitMillis);
       case LEASE_QUERY -> new Request.Read(requestId, Request.ReadMode.LEASE, payload, 0);
       case STALE_QUERY -> new Request.Read(requestId, Request.ReadMode.STALE, payload, 0);
     };
+  }
+
+  /** Adds the router's floor to a query from {@link #toReplica}. */
+  Request indexed(Request.Read read, boolean isFirstAttempt, long floor, boolean isLocal) {
+    boolean needsOnlyFloor = kind == Kind.UNCONFIRMED_QUERY && isFirstAttempt;
+    return new Request.IndexedRead(needsOnlyFloor ? new Request.Read(read.requestId(), Request.ReadMode.STALE, payload, 0) : read,
+        floor, isLocal);
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.cluster.client;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupReply.Reason;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
@@ -16,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,6 +39,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * <p>While no leader is known, requests wait, and the router asks all replicas whether they are the leader. It asks with a message of its own, and
  * does not send a waiting command to every replica. If one of them never replied, the outcome of that command would be unknown.
+ *
+ * <p>From level 5 on, a node's queries go to its own replica, and carry the group's {@link Floor}. If that replica refuses one or is late,
+ * the leader gets the group's queries for a while.
  *
  * <p>The router sends requests in batches. After the first request of a batch, it sends itself a message to flush. This message is processed after
  * everything that was already in the mailbox.
@@ -68,7 +74,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private enum Tick implements Command { INSTANCE }
 
   /** From {@code owedTick} on, the silence of the target counts. */
-  private record Attempt(PendingRequest pending, String target, long owedTick) {}
+  private record Attempt(PendingRequest pending, String target, long owedTick, long floor, boolean isLocal) {}
 
   private record Question(GroupState group, String target, long sentTick) {}
 
@@ -77,12 +83,14 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private static final long TICK_NANOS = TICK.toNanos();
   private static final int MAX_SKIPPED_TICKS = 200;
   private static final int MAX_DOUBLINGS = 4;
+  private static final Duration AVOID_LOCAL = Duration.ofSeconds(2);
 
   private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
   private final Optional<String> self;
   private final NodeActors actors;
   private final LongSupplier clock;
+  private final IntSupplier level;
   private final ActorRef<Replies> replyTo;
   private final long attemptTicks;
   private final long silenceTicks;
@@ -105,13 +113,14 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private boolean closed;
 
   private GroupRouter(ActorContext<Command> context, TimerScheduler<Command> timers, RoutingSettings settings, Optional<String> self,
-      NodeActors actors, LongSupplier clock) {
+      NodeActors actors, LongSupplier clock, IntSupplier level) {
     super(context);
     this.timers = timers;
     this.settings = settings;
     this.self = self;
     this.actors = actors;
     this.clock = clock;
+    this.level = level;
     this.replyTo = context.messageAdapter(Replies.class, FromReplica::new);
     this.attemptTicks = ticks(settings.attemptTimeout());
     this.silenceTicks = ticks(settings.silenceTimeout());
@@ -129,7 +138,13 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   /** The same with the clock of the system's scheduler, in nanoseconds. */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new GroupRouter(context, timers, settings, self, actors, clock)));
+    return create(settings, self, actors, clock, () -> Level.FIRST);
+  }
+
+  /** The same for a node. {@code level} is one that all nodes of the cluster understand. */
+  public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock,
+      IntSupplier level) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new GroupRouter(context, timers, settings, self, actors, clock, level)));
   }
 
   @Override
@@ -195,26 +210,46 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void dispatch(PendingRequest pending) {
     GroupState group = pending.group;
     busy.add(group);
-    Optional<String> target = pending.delivery.target(group.belief(), group.outboxes().keySet(), self);
+    boolean isLocal = isForLocalFollower(pending);
+    Optional<String> target = isLocal ? self : pending.delivery.target(group.belief(), group.outboxes().keySet(), self);
     if (target.isPresent()) {
-      send(pending, target.get());
+      send(pending, target.get(), isLocal);
     } else {
       pending.delivery = pending.delivery.onNoTarget();
+      pending.localOwedTick = OptionalLong.empty();
       group.waiting().add(pending);
     }
     flushSoon();
   }
 
-  private void send(PendingRequest pending, String target) {
+  /** A query that is sent again without its local answer shows that the follower does not work. */
+  private boolean isForLocalFollower(PendingRequest pending) {
+    if (pending.localOwedTick.isPresent()) {
+      pending.group.avoidLocalUntil(tick + ticks(AVOID_LOCAL));
+    }
+    return pending.request.mayBeLocal() && self.isPresent() && usesFloors() && pending.group.hasLocalFollower(self.get(), tick);
+  }
+
+  private boolean usesFloors() {
+    return level.getAsInt() >= Request.IndexedRead.LEVEL;
+  }
+
+  private void send(PendingRequest pending, String target, boolean isLocal) {
     long id = nextId++;
     GroupRequest request = pending.request;
     long waitMillis = request.waitMillis(longQueryMillis);
     long owedTick = tick + (waitMillis - longQueryMillis) / TICK.toMillis();
-    attempts.put(id, new Attempt(pending, target, owedTick));
+    long floor = request.isStale() ? 0 : pending.group.floor().index();
+    // The follower may have waited for a dead leader. That time counts as the leader's silence, so a failover takes no longer.
+    attempts.put(id, new Attempt(pending, target, pending.localOwedTick.orElse(owedTick), floor, isLocal));
+    pending.localOwedTick = isLocal ? OptionalLong.of(owedTick) : OptionalLong.empty();
     // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
     int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
-    pending.delivery = pending.delivery.onSent(id, owedTick + ((request.isStale() ? silenceTicks : attemptTicks) << doublings));
-    pending.group.outboxes().get(target).add(request.toReplica(id, waitMillis, pending.delivery.attempts() == 1), request.payload().length);
+    pending.delivery = pending.delivery.onSent(id, owedTick + ((request.isStale() || isLocal ? silenceTicks : attemptTicks) << doublings));
+    boolean isFirst = pending.delivery.attempts() == 1;
+    Request plain = request.toReplica(id, waitMillis, isFirst);
+    Request sent = plain instanceof Request.Read read && usesFloors() ? request.indexed(read, isFirst, floor, isLocal) : plain;
+    pending.group.outboxes().get(target).add(sent, request.payload().length);
   }
 
   private void flushSoon() {
@@ -260,7 +295,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     Question question = questions.remove(reply.requestId());
     if (attempt != null) {
       onHeard(attempt.pending.group, attempt.target);
-      onReply(attempt.pending, attempt.target, reply);
+      onReply(attempt, reply);
     } else if (question != null) {
       onHeard(question.group(), question.target());
       // The replica may have left the group since it was asked.
@@ -270,12 +305,17 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     } // Otherwise the request is already complete, or has timed out.
   }
 
-  private void onReply(PendingRequest pending, String replica, Reply reply) {
+  private void onReply(Attempt attempt, Reply reply) {
+    PendingRequest pending = attempt.pending;
     GroupState group = pending.group;
-    if (reply instanceof Reply.Answered answered && pending.request.needsWindow()) {
-      group.windowOf(pending).onAnswer(answered.result().length);
+    if (pending.request.needsWindow()) {
+      group.windowOf(pending).onReply(reply);
     }
-    group.believe(group.belief().onReply(replica, pending.request, reply));
+    if (attempt.isLocal && !(reply instanceof Reply.NotLeader)) {
+      pending.localOwedTick = OptionalLong.empty();
+    }
+    group.floor().onReply(reply, attempt.floor, nextId);
+    group.believe(group.belief().onReply(attempt.target, pending.request, reply));
     carryOut(pending, pending.delivery.onReply(reply, tick));
   }
 
@@ -315,7 +355,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     LeaderBelief now = before.onClaim(replica, term, tick);
     group.believe(now);
     if (now.hasOtherLeaderThan(before)) {
-      requests.stream().filter(pending -> pending.group == group && pending.delivery.wasSentToLeader()).forEach(group.waiting()::add);
+      requests.stream().filter(pending -> pending.group == group && pending.localOwedTick.isEmpty())
+          .filter(pending -> pending.delivery.wasSentToLeader()).forEach(group.waiting()::add);
     }
     dispatchWaiting(group);
   }
@@ -423,6 +464,9 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private void giveUp(PendingRequest pending) {
+    if (tick - pending.localOwedTick.orElse(tick) >= silenceTicks / 2 && pending.request.needsWindow()) {
+      pending.group.avoidLocalUntil(tick + ticks(AVOID_LOCAL));
+    }
     // Its attempts are forgotten now. If all requests had limits below the silence timeout, a dead leader would never be noticed otherwise.
     if (pending.request.waitMillis(longQueryMillis) == longQueryMillis) {
       pending.delivery.open().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));

@@ -9,15 +9,17 @@ import java.util.TreeMap;
 final class GroupState {
   private final ReadWindow leaderReads;
   private final ReadWindow staleReads;
+  private final Floor floor = new Floor();
   private final Set<PendingRequest> waiting = new LinkedHashSet<>();
   private NavigableMap<String, Outbox> outboxes = new TreeMap<>();
   private LeaderBelief belief = LeaderBelief.NONE;
   private int requestsToLeader;
+  private long localFromTick;
 
   /**
    * Creates the state of a group without any known replica.
    *
-   * @param leaderReads limits the queries that only the leader can answer
+   * @param leaderReads limits the queries that need a leader
    * @param staleReads limits the queries that any replica can answer, even without a leader
    */
   GroupState(ReadWindow leaderReads, ReadWindow staleReads) {
@@ -56,6 +58,19 @@ final class GroupState {
     if (belief.leader().filter(leader -> !now.containsKey(leader)).isPresent()) {
       belief = LeaderBelief.NONE;
     }
+  }
+
+  Floor floor() {
+    return floor;
+  }
+
+  /** Whether this node has a follower that is worth asking. */
+  boolean hasLocalFollower(String self, long tick) {
+    return tick >= localFromTick && outboxes.containsKey(self) && !belief.isLeader(self);
+  }
+
+  void avoidLocalUntil(long tick) {
+    localFromTick = tick;
   }
 
   LeaderBelief belief() {

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.client;
 
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +44,14 @@ final class ReadWindow {
     }
     underWay++;
     return true;
+  }
+
+  void onReply(Reply reply) {
+    if (reply instanceof Reply.Answered answered) {
+      onAnswer(answered.result().length);
+    } else if (reply instanceof Reply.Applied indexed) {
+      onAnswer(indexed.result().length);
+    }
   }
 
   /** Updates the expected size after a reply. */

@@ -85,7 +85,7 @@ public final class MachinePart implements BackupPart {
   }
 
   private CompletionStage<CopyReply> ask(CopyQuery query) {
-    return send(GroupRequest.Kind.QUERY, CopyQuery.CODEC.encode(query));
+    return send(GroupRequest.Kind.LEADER_QUERY, CopyQuery.CODEC.encode(query));
   }
 
   private CompletionStage<CopyReply> send(GroupRequest.Kind kind, byte[] payload) {

@@ -120,8 +120,8 @@ public final class NodeCore {
     RoutingSettings routing =
         settings.routing().limitedBy(platform.time().system().settings().config(), settings.raft().maxCommandBytes());
     ActorRef<GroupRouter.Command> router = platform.spawn(
-        GroupRouter.create(routing, Optional.of(settings.self().id()), actors, platform.time()::nanos), "group-router",
-        NodeContext.ON_LOOPS);
+        GroupRouter.create(routing, Optional.of(settings.self().id()), actors, platform.time()::nanos, gate.folder()::level),
+        "group-router", NodeContext.ON_LOOPS);
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     return GroupClient.of(router);
   }

@@ -68,6 +68,7 @@ final class RouterFixture implements AutoCloseable {
     String text() {
       return switch (request) {
         case Request.Propose propose -> new String(propose.command(), StandardCharsets.UTF_8);
+        case Request.IndexedRead indexed -> new String(indexed.read().query(), StandardCharsets.UTF_8);
         case Request.Read read -> new String(read.query(), StandardCharsets.UTF_8);
         case Request.AskWhetherLeader _ -> "who leads?";
       };

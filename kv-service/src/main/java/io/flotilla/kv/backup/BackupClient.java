@@ -73,7 +73,7 @@ final class BackupClient {
   }
 
   CompletionStage<Answer<States>> ask(Collection<String> groupIds, Duration limit) {
-    return sendAll(groupIds, group -> new GroupRequest(group, Kind.QUERY, GET_STATE, limit, true));
+    return sendAll(groupIds, group -> new GroupRequest(group, Kind.LEADER_QUERY, GET_STATE, limit, true));
   }
 
   /** Repeats the command while groups wait for near-caches. The repetitions also keep new holds away. */
@@ -142,7 +142,7 @@ final class BackupClient {
   }
 
   CompletionStage<Answer<BackupQuery.Page>> read(String group, BackupQuery.ReadCut query) {
-    return groups.send(new GroupRequest(group, Kind.QUERY, KvQuery.CODEC.encode(query), PAGE_LIMIT, true))
+    return groups.send(new GroupRequest(group, Kind.LEADER_QUERY, KvQuery.CODEC.encode(query), PAGE_LIMIT, true))
         .thenApply(reply -> reply instanceof GroupReply.Answered(var result)
             ? new Answer.Done<>(BackupQuery.Page.CODEC.decodeTrusted(result)) : silent(group));
   }

@@ -61,7 +61,7 @@ public final class ConfirmedReads implements Law {
           Long _ = own.askedNanos.putIfAbsent(append.round(), stepped.nowNanos());
         }
         case Effect.Send(var _, RaftMessage.TimeoutNow _) -> own.handingOver = true;
-        case Effect.ReadReady ready -> check(stepped, own, ready);
+        case Effect.ReadReady ready when stepped.before().role() instanceof Role.Leader -> check(stepped, own, ready);
         default -> { }
       }
     }
@@ -71,7 +71,7 @@ public final class ConfirmedReads implements Law {
   private static void checkAsked(Stepped stepped) {
     if (stepped.after().role() instanceof Role.Leader leader && stepped.after().commitIndex() >= leader.termStartIndex()) {
       ReadRounds reads = leader.reads();
-      Law.require(reads.waiting().isEmpty() || !reads.inRound().isEmpty(),
+      Law.require(reads.waiting().isEmpty() || reads.isServing(),
           "Confirmed reads: %s lets the reads %s wait without a round in progress", stepped.peer(), reads.waiting());
     }
   }

@@ -43,7 +43,7 @@ public final class IdleRest implements Law {
     Set<PeerId> full = state.observed().fullDisks();
     Law.require(announcedCommits.getOrDefault(self, 0L) == state.log().lastIndex(),
         "Idle rest: %s rests before its heartbeats have said that %d is committed", self, state.log().lastIndex());
-    Law.require(leader.reads().inRound().isEmpty() && leader.change().isEmpty() && leader.transfer().isEmpty(),
+    Law.require(!leader.reads().isServing() && leader.change().isEmpty() && leader.transfer().isEmpty(),
         "Idle rest: %s rests during a read, a change or a transfer: %s", self, leader);
     Law.require(!state.isStalled(), "Idle rest: %s rests while it is stalled", self);
     Law.require(!full.contains(self) && Collections.disjoint(full, leader.followers().keySet()),

@@ -44,6 +44,10 @@ final class Messages {
       case RaftMessage.SnapshotChunkAccepted accepted ->
           "an acknowledgement for %s of the snapshot".formatted(Words.size(accepted.nextOffset()));
       case RaftMessage.TimeoutNow _ -> "a request to start an election at once";
+      case RaftMessage.AskReadIndex _ -> "a request for a read index in term " + term;
+      case RaftMessage.ReadIndex answer -> "the read index " + answer.readIndex();
+      case RaftMessage.AskCommitNotices _ -> "a request for commit notices";
+      case RaftMessage.CommitNotice notice -> "a notice that entry %d is committed".formatted(notice.commitIndex());
     };
   }
 
@@ -60,13 +64,14 @@ final class Messages {
     return switch (request) {
       case Request.Propose propose -> "a write (%s)".formatted(Payloads.command(propose.command()));
       case Request.Read read -> "a read (%s)".formatted(Payloads.query(read.query()));
+      case Request.IndexedRead indexed -> ofRequest(indexed.read());
       case Request.AskWhetherLeader _ -> "the question whether it leads";
     };
   }
 
   private static String ofReply(Reply reply) {
     return switch (reply) {
-      case Reply.Applied applied -> "the result of the write in entry " + applied.index();
+      case Reply.Applied applied -> "the result as of entry " + applied.index();
       case Reply.Answered _ -> "the result of a read";
       case Reply.Leads leads -> "the reply \"leader in term %d\"".formatted(leads.term());
       case Reply.NotLeader _, Reply.Overloaded _, Reply.DisksFull _, Reply.TooLarge _, Reply.Failed _,
