@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Sends requests to the leaders of groups. It finds the current leader and sends lost requests again. So a command may arrive more than once, and
- * the state machine must recognise duplicates. Thread-safe.
+ * Sends commands to the leaders of groups, and queries as their {@link GroupRequest.Kind} allows. It sends lost requests again. So a command may
+ * arrive more than once, and the state machine must recognise duplicates. Thread-safe.
  */
 @FunctionalInterface
 public interface GroupClient {

@@ -41,7 +41,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * does not send a waiting command to every replica. If one of them never replied, the outcome of that command would be unknown.
  *
  * <p>From level 5 on, a node's queries go to its own replica, and carry the group's {@link Floor}. If that replica refuses one or is late,
- * the leader gets the group's queries for a while.
+ * the leader gets the group's queries: see {@link LocalFollowers}.
  *
  * <p>The router sends requests in batches. After the first request of a batch, it sends itself a message to flush. This message is processed after
  * everything that was already in the mailbox.
@@ -83,7 +83,6 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private static final long TICK_NANOS = TICK.toNanos();
   private static final int MAX_SKIPPED_TICKS = 200;
   private static final int MAX_DOUBLINGS = 4;
-  private static final Duration AVOID_LOCAL = Duration.ofSeconds(2);
 
   private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
@@ -91,6 +90,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private final NodeActors actors;
   private final LongSupplier clock;
   private final IntSupplier level;
+  private final LocalFollowers followers;
   private final ActorRef<Replies> replyTo;
   private final long attemptTicks;
   private final long silenceTicks;
@@ -121,6 +121,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     this.actors = actors;
     this.clock = clock;
     this.level = level;
+    this.followers = new LocalFollowers(clock);
     this.replyTo = context.messageAdapter(Replies.class, FromReplica::new);
     this.attemptTicks = ticks(settings.attemptTimeout());
     this.silenceTicks = ticks(settings.silenceTimeout());
@@ -210,7 +211,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void dispatch(PendingRequest pending) {
     GroupState group = pending.group;
     busy.add(group);
-    boolean isLocal = isForLocalFollower(pending);
+    boolean isLocal = maybeChooseLocal(pending);
     Optional<String> target = isLocal ? self : pending.delivery.target(group.belief(), group.outboxes().keySet(), self);
     if (target.isPresent()) {
       send(pending, target.get(), isLocal);
@@ -223,11 +224,19 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   /** A query that is sent again without its local answer shows that the follower does not work. */
-  private boolean isForLocalFollower(PendingRequest pending) {
+  private boolean maybeChooseLocal(PendingRequest pending) {
+    String groupId = pending.request.groupId();
     if (pending.localOwedTick.isPresent()) {
-      pending.group.avoidLocalUntil(tick + ticks(AVOID_LOCAL));
+      followers.onFailed(groupId);
     }
-    return pending.request.mayBeLocal() && self.isPresent() && usesFloors() && pending.group.hasLocalFollower(self.get(), tick);
+    if (!pending.request.mayBeLocal() || self.isEmpty() || !usesFloors() || !pending.group.hasFollowerOn(self.get())) {
+      return false;
+    }
+    if (followers.needsProbe(groupId)) {
+      followers.onSent(groupId, nextId, silenceTicks * TICK_NANOS);
+      pending.group.outboxes().get(self.get()).add(LocalFollowers.probe(nextId++), 0);
+    }
+    return followers.works(groupId);
   }
 
   private boolean usesFloors() {
@@ -243,6 +252,9 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     // The follower may have waited for a dead leader. That time counts as the leader's silence, so a failover takes no longer.
     attempts.put(id, new Attempt(pending, target, pending.localOwedTick.orElse(owedTick), floor, isLocal));
     pending.localOwedTick = isLocal ? OptionalLong.of(owedTick) : OptionalLong.empty();
+    if (isLocal) {
+      followers.onSent(request.groupId(), id, (owedTick - tick + silenceTicks) * TICK_NANOS);
+    }
     // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
     int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
     pending.delivery = pending.delivery.onSent(id, owedTick + ((request.isStale() || isLocal ? silenceTicks : attemptTicks) << doublings));
@@ -291,6 +303,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   // Answers
 
   private void onReply(Reply reply) {
+    followers.onReply(reply);
     Attempt attempt = attempts.remove(reply.requestId());
     Question question = questions.remove(reply.requestId());
     if (attempt != null) {
@@ -388,6 +401,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   /** A removed group never replies. Its callers can try another group at once. */
   private void onRemoved(String groupId) {
     GroupState group = groups.remove(groupId);
+    followers.forget(groupId);
     requests.stream().filter(pending -> pending.group == group).toList().forEach(this::giveUp);
   }
 
@@ -464,9 +478,6 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private void giveUp(PendingRequest pending) {
-    if (tick - pending.localOwedTick.orElse(tick) >= silenceTicks / 2 && pending.request.needsWindow()) {
-      pending.group.avoidLocalUntil(tick + ticks(AVOID_LOCAL));
-    }
     // Its attempts are forgotten now. If all requests had limits below the silence timeout, a dead leader would never be noticed otherwise.
     if (pending.request.waitMillis(longQueryMillis) == longQueryMillis) {
       pending.delivery.open().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));

@@ -14,7 +14,6 @@ final class GroupState {
   private NavigableMap<String, Outbox> outboxes = new TreeMap<>();
   private LeaderBelief belief = LeaderBelief.NONE;
   private int requestsToLeader;
-  private long localFromTick;
 
   /**
    * Creates the state of a group without any known replica.
@@ -64,13 +63,8 @@ final class GroupState {
     return floor;
   }
 
-  /** Whether this node has a follower that is worth asking. */
-  boolean hasLocalFollower(String self, long tick) {
-    return tick >= localFromTick && outboxes.containsKey(self) && !belief.isLeader(self);
-  }
-
-  void avoidLocalUntil(long tick) {
-    localFromTick = tick;
+  boolean hasFollowerOn(String node) {
+    return outboxes.containsKey(node) && !belief.isLeader(node);
   }
 
   LeaderBelief belief() {

@@ -7,6 +7,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -38,6 +40,8 @@ final class RouterFixture implements AutoCloseable {
   private static final long MIB = 1024 * 1024;
 
   private static final long TICK_MILLIS = 25;
+
+  final AtomicInteger level = new AtomicInteger(Level.FIRST);
 
   private final ActorTestKit kit = ActorTestKit.create(SteppedScheduler.CONFIG.withFallback(ConfigFactory.load()));
   private final AtomicLong nowNanos = new AtomicLong();
@@ -82,7 +86,7 @@ final class RouterFixture implements AutoCloseable {
     }
     router = kit.spawn(Behaviors.intercept(Barrier::new,
         GroupRouter.create(new RoutingSettings(Duration.ofSeconds(1), Duration.ofMillis(300), 8 * MIB, MIB), self, actors(),
-            nowNanos::get)));
+            nowNanos::get, level::get)));
     useView(1, ALL);
   }
 
