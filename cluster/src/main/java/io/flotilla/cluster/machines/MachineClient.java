@@ -112,6 +112,11 @@ public final class MachineClient {
     return send(GroupRequest.Kind.QUERY, SessionMachine.wrapQuery(query), limit);
   }
 
+  /** The same for state that a follower loses when it installs a snapshot. */
+  public CompletionStage<Result> queryLeader(byte[] query, Duration limit) {
+    return send(GroupRequest.Kind.LEADER_QUERY, SessionMachine.wrapQuery(query), limit);
+  }
+
   private synchronized Stamped stamp(byte[] command) {
     long sequence = nextSequence++;
     outstanding.add(sequence);

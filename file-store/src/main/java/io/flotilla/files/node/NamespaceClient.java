@@ -119,7 +119,10 @@ public final class NamespaceClient {
   }
 
   public <R extends NamespaceReply> R ask(NamespaceQuery query, Class<R> replyType) {
-    return replyType.cast(await(machine.queryNow(NamespaceQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
+    byte[] bytes = NamespaceQuery.CODEC.encode(query);
+    CompletionStage<Result> result = query instanceof NamespaceQuery.ReadBackup
+        ? machine.queryLeader(bytes, settings.requestTimeout()) : machine.queryNow(bytes, settings.requestTimeout());
+    return replyType.cast(await(result, Refusal.UNAVAILABLE));
   }
 
   /** Empty if the replica is an older program. */

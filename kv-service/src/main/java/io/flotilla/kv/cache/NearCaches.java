@@ -102,12 +102,15 @@ public final class NearCaches {
     return worst;
   }
 
-  /** Returns true as soon as the hold is wanted or missing in a group, or false after {@code limit}. */
+  /**
+   * Returns true as soon as the hold is wanted or missing in a group, or false after {@code limit}. The query is linearizable,
+   * because a client behind a load balancer may have taken the hold through another node.
+   */
   public CompletionStage<Boolean> awaitWanted(CacheHold hold, Duration limit) {
     byte[] query = KvQuery.CODEC.encode(new CacheHold.AwaitWanted(hold));
     CompletableFuture<Boolean> isWanted = new CompletableFuture<>();
     Asks.gather(groupsOf(hold).stream()
-        .map(group -> groups.send(new GroupRequest(group, Kind.LONG_UNCONFIRMED_QUERY, query, limit, true))
+        .map(group -> groups.send(new GroupRequest(group, Kind.LONG_QUERY, query, limit, true))
             .thenApply(reply -> reply instanceof GroupReply.Answered && isWanted.complete(true))))
         .whenComplete((_, _) -> isWanted.complete(false));
     return isWanted;
