@@ -17,7 +17,7 @@ final class WatchMetrics {
 
   WatchMetrics(MeterRegistry registry, Watches watches) {
     Gauge.builder("flotilla.parked.queries", watches, Watches::parkedQueries)
-        .description("queries of this node's watchers that wait at leaders").register(registry);
+        .description("queries of this node's watchers that wait at replicas").register(registry);
     watchDelay = Timer.builder("flotilla.watch.delay").description("time from the commit of a change until it is sent, without the network")
         .serviceLevelObjectives(Latencies.buckets()).register(registry);
     lostWatches = Counter.builder("flotilla.watch.lost").description("watches that were refused because their id is outside the history").register(registry);

@@ -39,10 +39,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Serves all watchers of a node or client with few parked queries, because a leader asks each of them again after each batch of commands.
+ * Serves all watchers of a node or client with few parked queries, because a replica asks each of them again after each batch of commands.
  *
  * <p>A watcher's poll has one subject for each group. Equal subjects share an {@link Inquiry}. A query carries the questions of many inquiries.
- * New questions go to the leader at once, in one query. All queries end at the same moments, twice a second, and their open questions are then
+ * New questions are sent at once, in one query. All queries end at the same moments, twice a second, and their open questions are then
  * sent together. So idle watchers soon share one query, and busy watchers have small ones of their own.
  */
 public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
