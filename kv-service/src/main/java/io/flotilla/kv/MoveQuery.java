@@ -1,6 +1,7 @@
 package io.flotilla.kv;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.Since;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,4 +31,8 @@ public sealed interface MoveQuery extends KvQuery {
       this(ranges, Long.MAX_VALUE, Duration.ZERO);
     }
   }
+
+  /** The same for only the reads that this replica has answered. Without any, the reply has no shards. */
+  @Since(5)
+  record MeasureReads(MeasureShards shards) implements MoveQuery {}
 }

@@ -240,7 +240,7 @@ public final class NodeCore {
 
   private void startPlanning(Consumer<Optional<Overview>> onPlan) {
     Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
-        this::freeBytes, node.health()::sinceStall, node.clock());
+        this::freeBytes, node.health()::sinceStall, node::folderLevel, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
     platform.spawn(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
         node.groups(), node.clock(), onPlan)), Planner.NAME, SlowDispatcher.SELECTOR);

@@ -9,15 +9,21 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
+import io.flotilla.cluster.sharding.ShardMap;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one planner has seen since it became active. All times are measured with its own monotonic clock, and a new planner starts counting again.
@@ -36,11 +42,31 @@ final class Observations {
   /** By {@link NodeEntry#stateNumber}, so that a new pause starts from the beginning. */
   private final Map<Long, Long> pausedSinceNanos = new HashMap<>();
   private final Map<KeyRange, Measured> shards = new HashMap<>();
+  /** By node, the reads that it has answered as a follower. They count with the leader's next report. */
+  private final SortedMap<String, Map<KeyRange, ShardLoad>> followerReads = new TreeMap<>();
 
-  void onReport(Reporter.Report report, long nowNanos) {
+  void onReport(Reporter.Report report, ShardMap map, long nowNanos) {
     reports.put(report.node(), report.report());
     silentSinceNanos.remove(report.node());
-    report.shards().forEach(load -> shards.merge(load.range(), new Measured(load, nowNanos, nowNanos), Observations::average));
+    Map<KeyRange, ShardLoad> reads = new HashMap<>();
+    followerReads.put(report.node(), reads);
+    for (ShardLoad load : report.shards()) {
+      String group = map.shardsOf(load.range()).getFirst().group();
+      if (report.report().replicas().getOrDefault(group, NodeReport.Replica.NONE).leads()) {
+        shards.merge(load.range(), new Measured(withFollowers(load), nowNanos, nowNanos), Observations::average);
+      } else {
+        reads.put(load.range(), load);
+      }
+    }
+  }
+
+  /** The busiest replica knows best where to split. */
+  private ShardLoad withFollowers(ShardLoad ofLeader) {
+    List<ShardLoad> all = Stream.concat(Stream.of(ofLeader),
+        followerReads.values().stream().map(reads -> reads.get(ofLeader.range())).filter(Objects::nonNull)).toList();
+    ShardLoad busiest = Collections.max(all, Comparator.comparingLong(ShardLoad::operationsPerSecond));
+    return new ShardLoad(ofLeader.range(), ofLeader.keys(), ofLeader.sizeBytes(), ofLeader.middle(),
+        all.stream().mapToLong(ShardLoad::operationsPerSecond).sum(), busiest.busyMiddle());
   }
 
   private static Measured average(Measured before, Measured now) {
@@ -52,6 +78,7 @@ final class Observations {
 
   void onNoReport(String node, long nowNanos) {
     reports.remove(node);
+    followerReads.remove(node);
     silentSinceNanos.putIfAbsent(node, nowNanos);
   }
 
@@ -63,6 +90,7 @@ final class Observations {
   Survey survey(PlacementSettings settings, Registry registry, long nowNanos) {
     Set<String> nodes = registry.currentNodes().stream().map(NodeEntry::id).collect(Collectors.toSet());
     reports.keySet().retainAll(nodes);
+    followerReads.keySet().retainAll(nodes);
     silentSinceNanos.keySet().removeIf(node -> registry.nodes().containsKey(node) && !nodes.contains(node));
     SortedMap<String, Duration> silences = new TreeMap<>();
     silentSinceNanos.forEach((node, since) -> silences.put(node, Duration.ofNanos(nowNanos - since)));

@@ -172,7 +172,7 @@ public final class Planner extends AbstractMatchingBehavior<Planner.Command> {
   }
 
   private void onReported(Reporter.Report report) {
-    observations.onReport(report, setup.clock().nanos());
+    observations.onReport(report, setup.directory().latest().shards(), setup.clock().nanos());
     if (awaited.remove(report.node()) && awaited.isEmpty()) {
       readRegistry();
     }

@@ -12,6 +12,8 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,7 +34,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Reports the state of this node's replicas to the planner, and the shards of the groups that this node leads. */
+/** Reports the state of this node's replicas to the planner, and the load of their shards. */
 public final class Reporter {
   /** The actor's name under the user guardian. */
   public static final String NAME = "reporter";
@@ -39,6 +42,7 @@ public final class Reporter {
 
   public record GetReport(ActorRef<Report> replyTo) {}
 
+  /** For a group that the node follows, {@code shards} has only the reads that the node has answered. */
   public record Report(String node, NodeReport report, List<ShardLoad> shards) {}
 
   private final Contact self;
@@ -48,6 +52,7 @@ public final class Reporter {
   private final List<String> runnableGroups;
   private final LongSupplier freeBytes;
   private final Supplier<Optional<Duration>> sinceStall;
+  private final IntSupplier level;
   private final RaftClock clock;
   private final long startedNanos;
 
@@ -59,7 +64,7 @@ public final class Reporter {
    * @param sinceStall see {@link Probation#reportedUptime}; must be thread-safe
    */
   public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, Set<String> kinds,
-      LongSupplier freeBytes, Supplier<Optional<Duration>> sinceStall, RaftClock clock) {
+      LongSupplier freeBytes, Supplier<Optional<Duration>> sinceStall, IntSupplier level, RaftClock clock) {
     this.runnableGroups = kinds.stream().map(GroupKinds::firstGroupOf).filter(GroupKinds::isOfService).toList();
     this.self = self;
     this.directory = directory;
@@ -67,6 +72,7 @@ public final class Reporter {
     this.meter = meter;
     this.freeBytes = freeBytes;
     this.sinceStall = sinceStall;
+    this.level = level;
     this.clock = clock;
     this.startedNanos = clock.nanos();
   }
@@ -104,12 +110,18 @@ public final class Reporter {
   private CompletionStage<List<ShardLoad>> shards(ClusterView view, Map<String, NodeReport.Replica> replicas) {
     // The shards of a single group are neither split nor moved.
     boolean hasOneGroup = view.members().keySet().stream().filter(GroupKinds::isKv).count() <= 1;
-    Set<String> led = replicas.keySet().stream().filter(group -> !hasOneGroup && replicas.get(group).leads())
+    Set<String> serving = replicas.keySet().stream().filter(group -> !hasOneGroup && servesClients(replicas.get(group)))
         .collect(Collectors.toSet());
     Map<String, List<KeyRange>> byGroup = view.shards().shards().stream()
-        .filter(shard -> led.contains(shard.group()))
+        .filter(shard -> serving.contains(shard.group()))
         .collect(Collectors.groupingBy(Shard::group, TreeMap::new, Collectors.mapping(view.shards()::rangeOf, Collectors.toList())));
-    return Asks.gather(byGroup.entrySet().stream().map(group -> meter.measure(group.getKey(), group.getValue())))
+    return Asks.gather(byGroup.entrySet().stream().map(group -> replicas.get(group.getKey()).leads()
+            ? meter.measure(group.getKey(), group.getValue()) : meter.measureReads(group.getKey(), group.getValue())))
         .thenApply(loads -> loads.stream().flatMap(List::stream).toList());
+  }
+
+  private boolean servesClients(NodeReport.Replica replica) {
+    boolean mayServeAsFollower = level.getAsInt() >= Request.IndexedRead.LEVEL && !PeerId.isWitness(self.id());
+    return replica.leads() || (mayServeAsFollower && replica.hasCaughtUp());
   }
 }

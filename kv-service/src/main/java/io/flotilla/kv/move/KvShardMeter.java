@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class KvShardMeter implements ShardMeter {
   private static final Duration LIMIT = Duration.ofMillis(300);
 
-  private record Reading(long operations, long nanos) {}
+  private record Reading(long operations, long nanos, boolean isOfReads) {}
 
   private final RangeClient client;
   private final RaftClock clock;
@@ -31,12 +31,22 @@ public final class KvShardMeter implements ShardMeter {
 
   @Override
   public CompletionStage<List<ShardLoad>> measure(String groupId, List<KeyRange> ranges) {
+    return ask(groupId, ranges, false);
+  }
+
+  @Override
+  public CompletionStage<List<ShardLoad>> measureReads(String groupId, List<KeyRange> ranges) {
+    return ask(groupId, ranges, true);
+  }
+
+  private CompletionStage<List<ShardLoad>> ask(String groupId, List<KeyRange> ranges, boolean isOfReads) {
     long nowNanos = clock.nanos();
     Reading earlier = latest.get(groupId);
-    MoveQuery query = earlier == null ? new MoveQuery.MeasureShards(ranges)
+    MoveQuery.MeasureShards shards = earlier == null || earlier.isOfReads() != isOfReads ? new MoveQuery.MeasureShards(ranges)
         : new MoveQuery.MeasureShards(ranges, earlier.operations(), Duration.ofNanos(nowNanos - earlier.nanos()));
+    MoveQuery query = isOfReads ? new MoveQuery.MeasureReads(shards) : shards;
     return client.ask(groupId, Kind.STALE_QUERY, query, GroupLoad.CODEC, LIMIT).thenApply(load -> {
-      load.ifPresent(known -> latest.put(groupId, new Reading(known.operations(), nowNanos)));
+      load.ifPresent(known -> latest.put(groupId, new Reading(known.operations(), nowNanos, isOfReads)));
       return load.map(GroupLoad::shards).orElse(List.of());
     });
   }

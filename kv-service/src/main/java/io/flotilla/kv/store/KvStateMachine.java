@@ -68,6 +68,8 @@ public final class KvStateMachine implements StateMachine {
   private final Runnable onOverdueVotes;
   private final ViewBudget views;
   private final UsedKeys used = new UsedKeys();
+  /** The part of {@link #used} that other replicas do not see. */
+  private final UsedKeys queried = new UsedKeys();
   /** The readers of parked queries, by the identity of their bytes. This is only a cache. */
   private final Map<Object, ChangesReader> parked = new WeakHashMap<>();
   private final Spilling spilling = new RecordsOnDisk();
@@ -259,6 +261,7 @@ public final class KvStateMachine implements StateMachine {
       // A closed group looks empty. Otherwise the planner would begin one move after another, which the group refuses.
       case MoveQuery.MeasureShards shards ->
           Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, store.isClosed() ? new TreeStore() : store.records.store())));
+      case MoveQuery.MeasureReads(var shards) -> Optional.of(GroupLoad.CODEC.encode(queried.loadIfUsed(shards, store.records.store())));
     };
   }
 
@@ -277,6 +280,9 @@ public final class KvStateMachine implements StateMachine {
       return new KvResult.Elsewhere(ownership.other());
     }
     used.add(first);
+    if (claim.isEmpty()) { // A read with a claim is in the log.
+      queried.add(first);
+    }
     return store.read(read, claim);
   }
 

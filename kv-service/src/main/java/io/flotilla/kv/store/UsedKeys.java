@@ -6,6 +6,7 @@ import io.flotilla.kv.MoveQuery;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 /** Counts the operations on this replica, and keeps a sample of their keys. This is only a statistic, and not a part of the replicated state. */
 final class UsedKeys {
@@ -25,6 +26,11 @@ final class UsedKeys {
         latest.removeFirst();
       }
     }
+  }
+
+  /** Saves an idle replica the sampling of its records. */
+  GroupLoad loadIfUsed(MoveQuery.MeasureShards query, TreeStore store) {
+    return operations > query.earlierOperations() ? loadOf(query, store) : new GroupLoad(operations, List.of());
   }
 
   GroupLoad loadOf(MoveQuery.MeasureShards query, TreeStore store) {
