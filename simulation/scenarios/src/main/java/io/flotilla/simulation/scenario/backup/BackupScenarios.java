@@ -18,6 +18,7 @@ import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Backup;
+import io.flotilla.kv.backup.Backups;
 import io.flotilla.simulation.cluster.MoveWatch;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
@@ -52,6 +53,7 @@ public final class BackupScenarios {
         BackupStory.of("BK9", "ReaderIsSlowAndDies", BackupScenarios::slowReader),
         BackupStory.of("BK10", "LeadersChangeAfterTheCut", BackupScenarios::leadersChange),
         BackupStory.of("BK11", "GroupWithoutMajority", BackupScenarios::deadGroup),
+        BackupStory.of("BK12", "OwnFollowerHasNoView", BackupScenarios::followerHasNoView),
         Spills.during(BackupStory.of("RD13", "SpillsDuringBackup", BackupScenarios::spills)));
   }
 
@@ -174,6 +176,19 @@ public final class BackupScenarios {
     require(read instanceof Answer.Unavailable<?>(var detail, _) && detail.contains("snapshot"),
         "Contract", "the backup ends as %s", read);
     story.expectBackup(OWNER);
+  }
+
+  /** The node that reads the backup has restarted from a snapshot, so only the other replicas have the view. */
+  private static void followerHasNoView(BackupStory story) {
+    Node follower = story.world.node(story.cluster.leader("g2").orElseThrow().equals("n4") ? "n5" : "n4");
+    Backups backups = story.cluster.backups(DOOR, request -> story.cluster.groups(follower.id()).send(request));
+    Backup backup = Pages.valueOf(story.await(backups.begin(OWNER)));
+    IntStream.range(0, 50).forEach(_ -> story.witnesses.count());
+    story.shards.advance(1_000);
+    follower.crash();
+    follower.start();
+    story.shards.advance(3_000);
+    Pages.valueOf(story.witnesses.read(backup, 0, () -> { }));
   }
 
   private static void deadGroup(BackupStory story) {

@@ -5,16 +5,20 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.PlanStep;
+import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.sharding.ShardLoad;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.PlannerStory.Stage;
 import io.flotilla.simulation.world.Node;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -40,7 +44,8 @@ public final class PlacementScenarios {
         PlannerStory.of("PL8", "NewNodeDies", FIVE_NODES, PlacementScenarios::newNodeDies),
         PlannerStory.of("PL9", "SixReplicasSpreadOverZones", CROWDED_ZONE, PlacementScenarios::spreadSix),
         PlannerStory.of("PL10", "SixReplicasGrowNodeByNode", new Stage(3, 2, 1, 1, SIX), PlacementScenarios::growToSix),
-        PlannerStory.of("PL11", "DiskKeepsStalling", new Stage(3, 0, 3, 1, ""), PlacementScenarios::stalls));
+        PlannerStory.of("PL11", "DiskKeepsStalling", new Stage(3, 0, 3, 1, ""), PlacementScenarios::stalls),
+        PlannerStory.of("PL12", "FollowersServeReads", new Stage(3, 0, 2, 1, ""), PlacementScenarios::readsAtFollower));
   }
 
   /** The new node gets exactly the replicas that the dry run showed. A pinned group stays, and an outdated plan has no effect. */
@@ -146,6 +151,28 @@ public final class PlacementScenarios {
       require(!leads(story, "n2"), "Placement", "n2 leads again soon after a stall");
       story.expectWaiting("n2 was stalled");
     }
+  }
+
+  /** The leader counts the writes, so a follower reports only its reads. */
+  private static void readsAtFollower(PlannerStory story) {
+    story.done(() -> story.placement().setBalancing(false));
+    story.store().advance(3000);
+    String follower = story.cluster().leader("g1").equals(Optional.of("n1")) ? "n2" : "n1";
+    long ofWrites = reportedLoad(story, follower, () -> story.cluster().put(follower, "key", "value"));
+    long ofReads = reportedLoad(story, follower, () -> story.world().kernel().await(story.cluster().client(follower).get("key")));
+    require(ofWrites == 0 && ofReads > 0, "Placement", "%s reports %d for writes, and %d for reads", follower, ofWrites, ofReads);
+  }
+
+  /** The sum of a few reports, because the planner may take an operation into its own. */
+  private static long reportedLoad(PlannerStory story, String node, Runnable operation) {
+    long load = 0;
+    for (int i = 0; i < 5; i++) {
+      operation.run();
+      CompletableFuture<Reporter.Report> report = new CompletableFuture<>();
+      story.world().node(node).deliver(Reporter.NAME, new Reporter.GetReport(story.world().ref("report", report::complete)));
+      load += story.world().kernel().await(report).shards().stream().mapToLong(ShardLoad::operationsPerSecond).sum();
+    }
+    return load;
   }
 
   private static boolean leads(PlannerStory story, String node) {
