@@ -65,6 +65,7 @@ final class ZkImportCommand implements Callable<Integer> {
       long zxid = upload.finish(content.zxid());
       content.warnings(state.limits().maxAnswerBytes()).forEach(this::say);
       print(content, zxid);
+      say("Recommended: set flotilla.zookeeper.local-reads = on, so that reads need no round trip, as in ZooKeeper.");
     }
     return 0;
   }

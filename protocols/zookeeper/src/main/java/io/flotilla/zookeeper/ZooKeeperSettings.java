@@ -71,7 +71,8 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         count(block, "max-watches", countedBytes / HEAP_BYTES_PER_WATCH),
         SuperUsers.read(root),
         controlsAccess,
-        block.isOn("legacy-errors"));
+        block.isOn("legacy-errors"),
+        block.isOn("local-reads"));
     return new ZooKeeperSettings(port, gateway);
   }
 

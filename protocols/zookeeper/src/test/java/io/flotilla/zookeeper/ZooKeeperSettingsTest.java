@@ -55,6 +55,12 @@ class ZooKeeperSettingsTest {
   }
 
   @Test
+  void localReadsAreOffByDefault() {
+    assertThat(read("", 65_536).gateway().hasLocalReads()).isFalse();
+    assertThat(read("local-reads = on", 65_536).gateway().hasLocalReads()).isTrue();
+  }
+
+  @Test
   void thePortIsOffByDefault() {
     assertThat(ZooKeeperSettings.isOn(ConfigFactory.defaultReference())).isFalse();
   }

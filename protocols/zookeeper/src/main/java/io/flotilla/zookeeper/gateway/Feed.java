@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.tree.Position;
 import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.tree.TreeQuery;
@@ -10,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Pulls the tree's changes in order, while the gateway has connections. Its position is always committed. So it is never beyond the
- * zxid of a read that is sent later.
+ * Pulls the tree's changes in order, while the gateway has connections. They usually come from the node's own replica. The node's
+ * router never goes back in time, so the position is never beyond the zxid of a read that is sent later.
  */
 final class Feed {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -42,7 +43,16 @@ final class Feed {
     if (!isAsking && position.isPresent()) {
       Position asked = position.get();
       isAsking = true;
-      tree.ask(new TreeQuery.ChangesAfter(asked), LIMIT, outcome -> onOutcome(asked, outcome));
+      tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LONG_UNCONFIRMED_QUERY, LIMIT, outcome -> onFirstOutcome(asked, outcome));
+    }
+  }
+
+  /** A follower that has installed a snapshot lacks the changes before it. The leader may still have them. */
+  private void onFirstOutcome(Position asked, TreeOutcome outcome) {
+    if (outcome instanceof TreeOutcome.Replied(TreeReply.Forgotten _) && !subscriptions.isEmpty()) {
+      tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LEADER_QUERY, LIMIT, ofLeader -> onOutcome(asked, ofLeader));
+    } else {
+      onOutcome(asked, outcome);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
@@ -52,8 +53,8 @@ final class GatewayActor implements TreeCalls {
     this.timers = timers;
     this.status = status;
     tree = new TreeClient(node.groups(), node.time());
-    gatewayContext = new GatewayContext(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events,
-        task -> context.getSelf().tell(new Deferred(task)));
+    gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
+        events, task -> context.getSelf().tell(new Deferred(task)));
   }
 
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
@@ -121,8 +122,8 @@ final class GatewayActor implements TreeCalls {
   }
 
   @Override
-  public void ask(TreeQuery query, Duration limit, Consumer<TreeOutcome> handler) {
-    pipe(tree.ask(query, limit), handler);
+  public void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler) {
+    pipe(tree.ask(query, kind, limit), handler);
   }
 
   private void pipe(CompletionStage<TreeOutcome> call, Consumer<TreeOutcome> handler) {

@@ -4,6 +4,7 @@ import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -11,6 +12,8 @@ import java.util.random.RandomGenerator;
 final class GatewayContext {
   final GatewaySettings settings;
   final TreeCalls tree;
+  /** A level that all nodes understand. The tree reaches it a little later. */
+  final IntSupplier level;
   final InstantSource wallClock;
   final RandomGenerator random;
   final GatewayEvents events;
@@ -25,10 +28,11 @@ final class GatewayContext {
   private final FairBudget answers;
   private final Executor soon;
 
-  GatewayContext(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
-      GatewayEvents events, Executor soon) {
+  GatewayContext(GatewaySettings settings, TreeCalls tree, IntSupplier level, LongSupplier clock, InstantSource wallClock,
+      RandomGenerator random, GatewayEvents events, Executor soon) {
     this.settings = settings;
     this.tree = tree;
+    this.level = level;
     this.clock = clock;
     this.wallClock = wallClock;
     this.random = random;

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
     int maxHeldBytes, int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication,
-    boolean hasLegacyErrors) {
+    boolean hasLegacyErrors, boolean hasLocalReads) {
   private static final int ANSWER_EXTRA_BYTES = 1024;
 
   public GatewaySettings {

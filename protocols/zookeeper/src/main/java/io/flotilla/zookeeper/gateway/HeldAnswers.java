@@ -32,13 +32,22 @@ final class HeldAnswers {
 
   /** Takes room for the answers of a request batch. If this returns false, {@code onRoom} runs when the room has been taken. */
   boolean reserve(long batchBytes, Runnable onRoom) {
-    long bytes = outboxBytes + batchBytes;
-    if (!share.awaitsRoom() && share.tryGrowTo(bytes, bytes)) {
-      resize(bytes);
+    if (tryReserve(batchBytes)) {
       return true;
     }
+    long bytes = outboxBytes + batchBytes;
     resize(outboxBytes);
     return share.growTo(bytes, bytes, () -> soon.execute(onRoom));
+  }
+
+  /** Takes the room only if it is free now. */
+  boolean tryReserve(long batchBytes) {
+    long bytes = outboxBytes + batchBytes;
+    boolean hasRoom = !share.awaitsRoom() && share.tryGrowTo(bytes, bytes);
+    if (hasRoom) {
+      resize(bytes);
+    }
+    return hasRoom;
   }
 
   /** The answers of the request batch are in the outbox, which has so many bytes of answers. */

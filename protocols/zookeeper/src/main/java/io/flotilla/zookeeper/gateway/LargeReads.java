@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Puts answers together that do not fit into a message. It fetches one at a time, so the leader keeps at most one for each gateway.
+ * Puts answers together that do not fit into a message. It fetches one at a time, so a replica keeps at most one for each gateway.
  * The request batch is in progress meanwhile, so its events wait as for any other answer.
  */
 final class LargeReads {
@@ -34,7 +35,7 @@ final class LargeReads {
     proceed();
   }
 
-  /** Also called at each tick, which repeats the query that a busy leader has refused. */
+  /** Also called at each tick, which repeats the query that a busy replica has refused. */
   void proceed() {
     queue.removeIf(assembly -> assembly.call.memory().isClosed());
     if (!isAsking && !queue.isEmpty() && !queue.getFirst().call.memory().isWaiting()) {
@@ -56,9 +57,10 @@ final class LargeReads {
       this.token = token;
     }
 
+    /** A piece needs no confirmation, because it sees at least the state of the read that did not fit. */
     void ask() {
       var query = new TreeQuery.ReadPiece(call.run().first(maxAnswerBytes), token, body.position(), call.run().maxAnswerBytes());
-      tree.ask(query, call.limit(), this::onOutcome);
+      tree.ask(query, Kind.UNCONFIRMED_QUERY, call.limit(), this::onOutcome);
     }
 
     private void onOutcome(TreeOutcome outcome) {
@@ -85,7 +87,7 @@ final class LargeReads {
         }
         body = ByteBuffer.allocate(piece.bodyBytes());
         zxid = part.zxid();
-      } else if (part.zxid() != zxid) { // A new leader has the answer of another moment.
+      } else if (part.zxid() != zxid) { // Another replica has the answer of another moment.
         body = NOTHING;
         return;
       }

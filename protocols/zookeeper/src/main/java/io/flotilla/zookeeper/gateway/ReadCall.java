@@ -1,10 +1,12 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.Run;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Opcode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,8 +23,25 @@ record ReadCall(GatewayContext gateway, Run run, Duration limit, HeldAnswers mem
 
   void send() {
     if (!memory.isClosed()) {
-      gateway.tree.ask(new TreeQuery.Read(run), limit, this::onOutcome);
+      gateway.tree.ask(new TreeQuery.Read(run), kind(), limit, this::onOutcome);
     }
+  }
+
+  /**
+   * A local read sees all that this node has seen: the session's writes, its events, and its handshake. The handshake is a command, so
+   * it follows all that the client has seen at other nodes. Renewals are commands too, which bounds the age of the data.
+   */
+  private Kind kind() {
+    return gateway.settings.hasLocalReads() && !hasSync() ? Kind.UNCONFIRMED_QUERY : Kind.QUERY;
+  }
+
+  private boolean hasSync() {
+    for (Run.Operation operation : run.operations()) {
+      if (operation.opcode() == Opcode.SYNC.number()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The gateway has decoded each request. So the tree's {@code MarshallingError} means that an answer does not fit into a message. */

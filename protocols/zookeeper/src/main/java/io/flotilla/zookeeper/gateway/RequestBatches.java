@@ -2,13 +2,11 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.Run;
-import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Jute;
-import io.flotilla.zookeeper.wire.Opcode;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.ArrayList;
@@ -32,8 +30,6 @@ import org.apache.zookeeper.proto.SetSASLResponse;
  */
 final class RequestBatches {
   private static final long MAX_UNSENT_BYTES = 8 << 20;
-  /** A {@code setData} in a {@code multi} has at least 23 bytes, and its result has 77. */
-  private static final int MULTI_GROWTH = 4;
   private static final byte[] NO_BODY = new byte[0];
   /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
   private static final byte[] NO_SASL_TOKEN = new Jute.Writer().write(new SetSASLResponse(null)).take();
@@ -45,6 +41,7 @@ final class RequestBatches {
   private final RequestQueue requests = new RequestQueue();
   private final ConnectionWatches watches;
   private final HeldAnswers memory;
+  private final WriteCalls writes;
   /** Linked, so that an idle connection does not keep the capacity of its largest burst. */
   @SuppressWarnings("JdkObsolete")
   private final Deque<Notice> queued = new LinkedList<>();
@@ -52,7 +49,6 @@ final class RequestBatches {
   /** The size of the last request batch's answers. Its client is no slow reader while it reads them. */
   private long lastAnswerBytes;
   private Optional<InProgress> run = Optional.empty();
-  private long lastNumber;
   /** The zxid in the last answer. The gateway's own answers repeat it. */
   private long lastZxid;
 
@@ -66,6 +62,7 @@ final class RequestBatches {
     this.outbox = outbox;
     watches = new ConnectionWatches(gateway.subscriptions, this);
     memory = gateway.newHeldAnswers(credentials.user());
+    writes = new WriteCalls(gateway, connection, requests, memory);
     lastZxid = lastZxidSeen;
   }
 
@@ -104,19 +101,13 @@ final class RequestBatches {
 
   /** The end of a session waits for no wave, because other clients may wait for its locks. */
   private boolean mayStart(Waiting.Kind kind) {
-    boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
     boolean isClientBehind = !connection.isClientGone() && outbox.unsentBytes() > ClientSocket.BUSY_BYTES;
-    return !isClientBehind && (!isWrite || (gateway.writeBatcher.admits(this) && reserveForMultis()));
+    return !isClientBehind && (!kind.isWrite() || (gateway.writeBatcher.admits(this) && reserveForMultis()));
   }
 
-  /** Unlike a read, a write cannot drop its answer. The room of a request also covers its answer, except for a {@code multi}. */
   private boolean reserveForMultis() {
-    long bytes = 0;
-    for (Waiting request : requests.nextRun()) {
-      bytes += request.operation().opcode() == Opcode.MULTI.number() ? (long) MULTI_GROWTH * request.frameBytes() : 0;
-    }
     memory.onOutboxChanged(outbox.answerBytes());
-    return memory.reserve(Math.min(bytes, gateway.settings.maxAnswerBytes()), this::proceed);
+    return memory.reserve(writes.multiBytesOf(requests.nextRun()), this::proceed);
   }
 
   private void startNext() {
@@ -128,7 +119,7 @@ final class RequestBatches {
     } else if (first.kind() == Waiting.Kind.LOCAL) {
       serveLocally(requests.removeFirst(), (Request.Local) first.decode());
     } else {
-      send(requests.nextRun());
+      send(first.kind().isWrite() ? writes.nextBatch() : requests.nextRun());
     }
   }
 
@@ -165,7 +156,7 @@ final class RequestBatches {
 
   private void send(List<Waiting> next) {
     Waiting.Kind kind = next.getFirst().kind();
-    if (kind == Waiting.Kind.READ && !watches.want(watchesOf(next))) {
+    if (!watches.want(watchesOf(next))) {
       close(CloseReason.TOO_MANY_WATCHES);
       return;
     }
@@ -177,19 +168,9 @@ final class RequestBatches {
     Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(), operations);
     if (kind == Waiting.Kind.READ) {
       new ReadCall(gateway, sent, connection.patience(), memory, outcome -> onOutcome(next.size(), outcome)).send();
-      return;
+    } else {
+      writes.send(next, sent, this::onOutcome);
     }
-    long wave = gateway.writeBatcher.join();
-    gateway.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> {
-      gateway.writeBatcher.onReply(wave);
-      onOutcome(next.size(), outcome);
-    });
-  }
-
-  private TreeCommand commandOf(Waiting.Kind kind, Run sent) {
-    return kind == Waiting.Kind.CLOSE
-        ? new TreeCommand.Close(sent.attachment())
-        : new TreeCommand.Write(sent, ++lastNumber, gateway.wallClock.millis(), gateway.settings.containerDelay().toMillis());
   }
 
   private void onOutcome(int requestCount, TreeOutcome outcome) {
@@ -285,9 +266,9 @@ final class RequestBatches {
     }
   }
 
-  private static List<Watch> watchesOf(List<Waiting> reads) {
+  private static List<Watch> watchesOf(List<Waiting> batch) {
     List<Watch> asked = new ArrayList<>();
-    reads.forEach(request -> request.aboutWatches().ifPresent(read -> asked.addAll(read.watches())));
+    batch.forEach(request -> request.aboutWatches().ifPresent(read -> asked.addAll(read.watches())));
     return asked;
   }
 

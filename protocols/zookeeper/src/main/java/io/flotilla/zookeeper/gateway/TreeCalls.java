@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import java.time.Duration;
@@ -9,5 +10,5 @@ import java.util.function.Consumer;
 interface TreeCalls {
   void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler);
 
-  void ask(TreeQuery query, Duration limit, Consumer<TreeOutcome> handler);
+  void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler);
 }

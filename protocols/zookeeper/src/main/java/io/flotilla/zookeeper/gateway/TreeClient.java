@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Sends commands and queries to the leader of the tree's group. Thread-safe. */
+/** Sends commands and queries to the tree's group. Thread-safe. */
 public record TreeClient(GroupClient groups, ClientTime time) {
   public static final String GROUP = "zk_1";
 
@@ -26,9 +26,12 @@ public record TreeClient(GroupClient groups, ClientTime time) {
     return call(reclaims ? Kind.RECLAIMING_COMMAND : Kind.COMMAND, TreeCommand.CODEC.encode(command), limit);
   }
 
-  /** Linearizable, except for the changes: they are committed, so a deposed leader may send them too. */
+  /** Linearizable. */
   public CompletionStage<TreeOutcome> ask(TreeQuery query, Duration limit) {
-    Kind kind = query instanceof TreeQuery.ChangesAfter ? Kind.LONG_UNCONFIRMED_QUERY : Kind.QUERY;
+    return ask(query, Kind.QUERY, limit);
+  }
+
+  public CompletionStage<TreeOutcome> ask(TreeQuery query, Kind kind, Duration limit) {
     return call(kind, TreeQuery.CODEC.encode(query), limit);
   }
 

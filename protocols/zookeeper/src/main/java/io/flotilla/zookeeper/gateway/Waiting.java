@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory. */
-record Waiting(int xid, Run.Operation operation, Kind kind, boolean concernsWatches, long receivedNanos) {
-  /** Only requests of one kind share a request batch. */
+record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrites, boolean concernsWatches, long receivedNanos) {
+  /** Only a mixed batch has requests of several kinds. */
   enum Kind {
     READ,
     WRITE,
@@ -19,7 +19,11 @@ record Waiting(int xid, Run.Operation operation, Kind kind, boolean concernsWatc
     CLOSE,
     /** The gateway answers it between two request batches. */
     LOCAL,
-    PING
+    PING;
+
+    boolean isWrite() {
+      return this == WRITE || this == DELETE;
+    }
   }
 
   /** The frame must have a whole header. */
@@ -29,7 +33,8 @@ record Waiting(int xid, Run.Operation operation, Kind kind, boolean concernsWatc
     int opcode = header.getInt();
     byte[] body = Arrays.copyOfRange(frame, Frames.REQUEST_HEADER_BYTES, frame.length);
     Request request = RequestParser.parse(opcode, body);
-    return new Waiting(xid, new Run.Operation(opcode, body), kindOf(request), concernsWatches(request), receivedNanos);
+    boolean mayJoinWrites = request instanceof Request.Write || request instanceof Request.SimpleRead;
+    return new Waiting(xid, new Run.Operation(opcode, body), kindOf(request), mayJoinWrites, concernsWatches(request), receivedNanos);
   }
 
   Request decode() {

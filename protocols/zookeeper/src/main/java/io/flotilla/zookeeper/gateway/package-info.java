@@ -6,7 +6,7 @@
  * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
  * that the session is alive. {@code WriteBatcher} lets the writes of all connections leave together.
  *
- * <p>{@code ReadCall} gets the answers to reads, and {@code LargeReads} those that come in pieces. {@code HeldAnswers} and
- * {@code EventMemory} limit what all connections together hold back.
+ * <p>{@code WriteCalls} sends the writes, with the small reads between them. {@code ReadCall} gets the answers to other reads, and
+ * {@code LargeReads} those that come in pieces. {@code HeldAnswers} and {@code EventMemory} limit what all connections hold back.
  */
 package io.flotilla.zookeeper.gateway;

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.transfer;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
 import io.flotilla.zookeeper.tree.SavedZnode;
@@ -47,8 +48,9 @@ public final class TreeBackup {
         outcome instanceof TreeOutcome.Replied(TreeReply.Done _) ? nextPage() : CompletableFuture.completedFuture(stepOf(outcome)));
   }
 
+  /** Asks the leader, because a follower loses its view when it installs a snapshot. */
   public CompletionStage<Step> nextPage() {
-    return tree.ask(new TreeQuery.ReadView(token, lastPath, limits.maxBytes()), LIMIT).thenApply(this::stepOf);
+    return tree.ask(new TreeQuery.ReadView(token, lastPath, limits.maxBytes()), Kind.LEADER_QUERY, LIMIT).thenApply(this::stepOf);
   }
 
   private Step stepOf(TreeOutcome outcome) {

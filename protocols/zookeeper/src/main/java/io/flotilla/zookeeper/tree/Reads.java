@@ -43,22 +43,29 @@ final class Reads {
   /** The answers so far, and the znodes that were visited for them. This bounds how long a request batch blocks the group's commands. */
   private long effortBytes;
 
-  private Reads(Tree tree, Run run) {
+  private Reads(Tree tree, Run run, Permissions permissions) {
     this.tree = tree;
     this.run = run;
-    permissions = new Permissions(run.caller());
+    this.permissions = permissions;
   }
 
   static TreeReply answer(Tree tree, Run run) {
     return tree.sessions.attachedAs(run.attachment()).isPresent()
-        ? new TreeReply.Answers(new Reads(tree, run).answerAsManyAsFit())
+        ? new TreeReply.Answers(new Reads(tree, run, new Permissions(run.caller())).answerAsManyAsFit())
         : tree.sessions.whyNotAttached(run.attachment());
+  }
+
+  /** Answers a read between writes, if its answer fits. Sessions keep such answers, so their bytes are a part of the stored format. */
+  static Optional<Answer> answerWithin(int roomBytes, Tree tree, Run run, Permissions permissions, Request.SimpleRead read) {
+    Answer answer = new Reads(tree, run.first(roomBytes), permissions).answer(read);
+    boolean fits = answer.error() != MARSHALLING_ERROR && answer.sizeBytes() <= roomBytes;
+    return fits ? Optional.of(answer) : Optional.empty();
   }
 
   private List<Answer> answerAsManyAsFit() {
     List<Answer> answers = new ArrayList<>();
     for (Run.Operation operation : run.operations()) {
-      Answer answer = answer(operation);
+      Answer answer = answer(RequestParser.parse(operation.opcode(), operation.body()));
       effortBytes += answer.sizeBytes();
       if (effortBytes > REPLY_BYTES && !answers.isEmpty()) {
         break;
@@ -68,10 +75,10 @@ final class Reads {
     return answers;
   }
 
-  private Answer answer(Run.Operation operation) {
+  private Answer answer(Request parsed) {
     watches.clear();
     try {
-      if (!(RequestParser.parse(operation.opcode(), operation.body()) instanceof Request.Read request)) {
+      if (!(parsed instanceof Request.Read request)) {
         throw new Refusal(MARSHALLING_ERROR);
       }
       ErrorCode error = read(request);

@@ -3,7 +3,7 @@ package io.flotilla.zookeeper.tree;
 import java.util.List;
 
 /**
- * Consecutive requests of one connection: only writes, or only reads.
+ * Consecutive requests of one connection.
  *
  * @param maxAnswerBytes a larger answer becomes an error, because it would not fit into a message or into memory
  */

@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.util.List;
 
 /** The commands of the tree's group. Each can arrive twice or late. */
@@ -39,6 +40,17 @@ public sealed interface TreeCommand {
    * @param containerDelayMillis how long the containers that this request batch creates may be empty
    */
   record Write(Run run, long number, long wallMillis, long containerDelayMillis) implements TreeCommand {}
+
+  /**
+   * A request batch that also has simple reads. It ends before the first read whose answer does not fit: that read and all later
+   * requests have no effect and no answer. The session keeps the answers of the reads too, so a repetition gets the same ones.
+   *
+   * @param maxReadBytes for the answers of all its reads together
+   */
+  @Since(WriteAndRead.LEVEL)
+  record WriteAndRead(Write write, int maxReadBytes) implements TreeCommand {
+    public static final int LEVEL = 5;
+  }
 
   /** Ends a session, and deletes its ephemeral znodes. */
   record Close(Attachment attachment) implements TreeCommand {}

@@ -12,6 +12,7 @@ import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The state machine of the tree's group. */
@@ -85,15 +86,16 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
       case TreeCommand.Renew renew   -> new Lifecycle(tree).renew(renew);
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
       case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
-      case TreeCommand.Write write   -> write(write);
+      case TreeCommand.Write write   -> write(write, OptionalInt.empty());
+      case TreeCommand.WriteAndRead(var write, int maxReadBytes) -> write(write, OptionalInt.of(maxReadBytes));
       case TreeCommand.ImportStep step   -> new Imports(tree).apply(step);
       case TreeCommand.KeepView(long token)    -> view.keep(tree, token);
       case TreeCommand.ReleaseView(long token) -> view.release(token);
     };
   }
 
-  private TreeReply write(TreeCommand.Write write) {
-    TreeReply reply = Writes.apply(tree, write);
+  private TreeReply write(TreeCommand.Write write, OptionalInt maxReadBytes) {
+    TreeReply reply = Writes.apply(tree, write, maxReadBytes);
     if (level >= LEVEL_THAT_LIMITS_ANSWERS) {
       tree.forgetAnswersAbove(limits.sessionAnswerBytes());
     }

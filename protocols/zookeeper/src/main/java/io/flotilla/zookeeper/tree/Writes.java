@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.zookeeper.proto.Create2Response;
 import org.apache.zookeeper.proto.CreateResponse;
 import org.apache.zookeeper.proto.SetACLResponse;
@@ -39,7 +40,8 @@ final class Writes {
     permissions = new Permissions(command.run().caller());
   }
 
-  static TreeReply apply(Tree tree, TreeCommand.Write command) {
+  /** {@code maxReadBytes} is that of a {@link TreeCommand.WriteAndRead}. Without it, a read is a malformed write. */
+  static TreeReply apply(Tree tree, TreeCommand.Write command, OptionalInt maxReadBytes) {
     Attachment attachment = command.run().attachment();
     Optional<Session> found = tree.sessions.attachedAs(attachment);
     if (found.isEmpty()) {
@@ -53,23 +55,34 @@ final class Writes {
       return new TreeReply.Superseded();
     }
     Writes writes = new Writes(tree, command);
-    List<Answer> answers = writes.answerAll();
+    List<Answer> answers = writes.answerAll(maxReadBytes);
     tree.put(session.withRun(command.number(), answers));
     return new TreeReply.Answers(answers);
   }
 
-  private List<Answer> answerAll() {
+  private List<Answer> answerAll(OptionalInt maxReadBytes) {
     List<Answer> answers = new ArrayList<>();
+    int roomBytes = maxReadBytes.orElse(0);
     for (Run.Operation operation : command.run().operations()) {
-      answers.add(answer(operation));
+      Request request = RequestParser.parse(operation.opcode(), operation.body());
+      if (request instanceof Request.SimpleRead read && maxReadBytes.isPresent()) {
+        Optional<Answer> answer = Reads.answerWithin(roomBytes, tree, command.run(), permissions, read);
+        if (answer.isEmpty()) {
+          break;
+        }
+        roomBytes -= answer.get().sizeBytes();
+        answers.add(answer.get());
+      } else {
+        answers.add(answer(request));
+      }
     }
     return List.copyOf(answers);
   }
 
-  private Answer answer(Run.Operation operation) {
+  private Answer answer(Request parsed) {
     int savepoint = tree.savepoint();
     try {
-      if (!(RequestParser.parse(operation.opcode(), operation.body()) instanceof Request.Write request)) {
+      if (!(parsed instanceof Request.Write request)) {
         throw new Refusal(MARSHALLING_ERROR);
       }
       tree.beginWrite();

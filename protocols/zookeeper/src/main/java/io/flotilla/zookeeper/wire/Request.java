@@ -18,6 +18,9 @@ public sealed interface Request {
     }
   }
 
+  /** A read whose work is bounded by the size of its answer, so a command may contain it. This set is a part of the stored format. */
+  sealed interface SimpleRead extends Read {}
+
   /** A request that needs no tree. */
   sealed interface Local extends Request {}
 
@@ -40,34 +43,34 @@ public sealed interface Request {
   /** Its parts are creates, deletes, {@link SetData} and checks. */
   record Multi(List<Write> parts) implements Write {}
 
-  record Exists(String path, boolean watch) implements Read {
+  record Exists(String path, boolean watch) implements SimpleRead {
     @Override
     public List<Watch> watches() {
       return watch ? List.of(new Watch(Watch.Kind.DATA, path)) : List.of();
     }
   }
 
-  record GetData(String path, boolean watch) implements Read {
+  record GetData(String path, boolean watch) implements SimpleRead {
     @Override
     public List<Watch> watches() {
       return watch ? List.of(new Watch(Watch.Kind.DATA, path)) : List.of();
     }
   }
 
-  record GetChildren(String path, boolean watch, boolean wantsStat) implements Read {
+  record GetChildren(String path, boolean watch, boolean wantsStat) implements SimpleRead {
     @Override
     public List<Watch> watches() {
       return watch ? List.of(new Watch(Watch.Kind.CHILDREN, path)) : List.of();
     }
   }
 
-  record GetAcl(String path) implements Read {}
+  record GetAcl(String path) implements SimpleRead {}
 
   record CountDescendants(String path) implements Read {}
 
   record GetEphemerals(String prefix) implements Read {}
 
-  record Sync(String path) implements Read {}
+  record Sync(String path) implements SimpleRead {}
 
   record WhoAmI() implements Read {}
 

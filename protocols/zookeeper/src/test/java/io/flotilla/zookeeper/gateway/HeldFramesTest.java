@@ -2,6 +2,8 @@ package io.flotilla.zookeeper.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.codec.Level;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +31,8 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory of frames that wait for a renewal. The gateway's classes run on a tree in the same thread. */
 class HeldFramesTest implements TreeCalls {
@@ -40,9 +45,10 @@ class HeldFramesTest implements TreeCalls {
   private long nanos;
   private long index;
   private boolean isLeaderOld;
+  private Consumer<TreeCommand> afterRefusal = _ -> {};
   private final GatewayContext gateway = new GatewayContext(
-      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false, false),
-      this, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, tasks::add);
+      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false, false, false),
+      this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, tasks::add);
 
   @Test
   void largeAnswersWaitForRoomWhileSmallOnesPass() {
@@ -113,14 +119,50 @@ class HeldFramesTest implements TreeCalls {
     assertThat(client.closeReason).isEmpty();
   }
 
+  @Test
+  void aWriteDoesNotWaitForTheRoomOfTheReadsBehindIt() {
+    machine.useLevel(Level.HIGHEST);
+    new Client().call(Opcode.CREATE, new CreateRequest("/large", new byte[1_000_000], Bodies.OPEN, 0));
+    List<Client> readers = Stream.generate(Client::new).limit(10).toList();
+    nanos += TIMEOUT.toNanos() / 2;
+    readers.forEach(reader -> reader.call(Opcode.GET_DATA, new GetDataRequest("/large", false)));
+
+    assertThat(new Client().createAndRead(20)).hasSize(21).containsOnly(ErrorCode.OK.number());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMixedBatchDuringAnUpgradeIsAppliedOnce(boolean hasLateCopy) {
+    machine.useLevel(TreeCommand.WriteAndRead.LEVEL - 1);
+    List<TreeCommand> refused = new ArrayList<>();
+    afterRefusal = command -> {
+      refused.add(command);
+      if (hasLateCopy) {
+        machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+        var _ = apply(command);
+      }
+    };
+
+    assertThat(new Client().createAndRead(1)).hasSize(2).containsOnly(ErrorCode.OK.number());
+    assertThat(refused).hasSize(1);
+  }
+
   @Override
   public void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler) {
-    tasks.add(() -> handler.accept(outcomeOf(machine.apply(++index, 0, TreeCommand.CODEC.encode(command)))));
+    tasks.add(() -> {
+      Optional<byte[]> refusal = machine.commandCheck().refusalOf(TreeCommand.CODEC.encode(command));
+      refusal.ifPresent(_ -> afterRefusal.accept(command));
+      handler.accept(outcomeOf(refusal.orElseGet(() -> apply(command))));
+    });
+  }
+
+  private byte[] apply(TreeCommand command) {
+    return machine.apply(++index, 0, TreeCommand.CODEC.encode(command));
   }
 
   /** An older program cannot decode the name of a new query. */
   @Override
-  public void ask(TreeQuery query, Duration limit, Consumer<TreeOutcome> handler) {
+  public void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler) {
     byte[] bytes = isLeaderOld && query instanceof TreeQuery.ReadPiece ? new byte[] {1, 'X'} : TreeQuery.CODEC.encode(query);
     tasks.add(() -> handler.accept(machine.query(bytes).map(HeldFramesTest::outcomeOf).orElseGet(TreeOutcome.Unknown::new)));
   }
@@ -153,9 +195,23 @@ class HeldFramesTest implements TreeCalls {
 
     /** Returns all frames that the client has got so far. */
     List<byte[]> call(Opcode opcode, byte[] body) {
-      connection.onFrames(List.of(ByteBuffer.allocate(2 * Integer.BYTES + body.length).putInt(1).putInt(opcode.number()).put(body).array()));
+      connection.onFrames(List.of(frameOf(opcode, body)));
       runTasks();
       return frames;
+    }
+
+    /** Sends all requests at once, and returns the error codes of their answers. */
+    List<Integer> createAndRead(int reads) {
+      List<byte[]> sent = new ArrayList<>();
+      sent.add(frameOf(Opcode.CREATE, Bodies.of(new CreateRequest("/new", null, Bodies.OPEN, 0))));
+      sent.addAll(Collections.nCopies(reads, frameOf(Opcode.GET_DATA, Bodies.of(new GetDataRequest("/new", false)))));
+      connection.onFrames(sent);
+      runTasks();
+      return frames.stream().skip(1).map(frame -> ByteBuffer.wrap(frame).getInt(Integer.BYTES + Long.BYTES)).toList();
+    }
+
+    private static byte[] frameOf(Opcode opcode, byte[] body) {
+      return ByteBuffer.allocate(2 * Integer.BYTES + body.length).putInt(1).putInt(opcode.number()).put(body).array();
     }
 
     @Override

@@ -47,6 +47,36 @@ class TreeStateMachineTest {
   private final Attachment session = tree.open();
 
   @Test
+  void aMixedBatchEndsBeforeTheReadThatDoesNotFitAndKeepsItsAnswersInASnapshot() throws IOException {
+    tree.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    Run.Operation read = operation(Opcode.GET_DATA, Bodies.of(new GetDataRequest("/a", true)));
+    TreeCommand mixed = new TreeCommand.WriteAndRead(
+        tree.nextWrite(session, createZnode("/a", PERSISTENT), read, setData("/a", 500), read, read, delete("/a")), 1_000);
+
+    TreeReply.Answers reply = (TreeReply.Answers) tree.apply(mixed);
+
+    assertThat(reply.answers()).extracting(Answer::zxid).containsExactly(1L, 1L, 2L, 2L);
+    assertThat(reply.answers().getLast()).usingRecursiveComparison().isEqualTo(tree.read(session, read).getFirst());
+    tree.write(tree.open(), setData("/a", 1));
+    TreeDriver restored = tree.restored();
+    restored.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    assertThat(restored.apply(mixed)).usingRecursiveComparison().isEqualTo(reply);
+    assertThat(restored.snapshot()).isEqualTo(tree.snapshot());
+  }
+
+  @Test
+  void onlyAMixedBatchAnswersReadsAndOnlySimpleOnes() {
+    tree.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    byte[] root = Bodies.of(new GetDataRequest("/", false));
+    assertThat(tree.write(session, operation(Opcode.GET_DATA, root))).containsExactly(ErrorCode.MARSHALLING_ERROR);
+
+    TreeCommand.Write count = tree.nextWrite(session, operation(Opcode.GET_ALL_CHILDREN_NUMBER, root));
+    TreeReply.Answers reply = (TreeReply.Answers) tree.apply(new TreeCommand.WriteAndRead(count, 1_000));
+
+    assertThat(reply.answers()).extracting(Answer::error).containsExactly(ErrorCode.MARSHALLING_ERROR);
+  }
+
+  @Test
   void aRepeatedRunGetsItsAnswersAgainAndAnOlderOneHasNoEffect() {
     TreeCommand first = tree.nextWrite(session, createZnode("/n-", SEQUENTIAL));
     TreeReply answers = tree.apply(first);
