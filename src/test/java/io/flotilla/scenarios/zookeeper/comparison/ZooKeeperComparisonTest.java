@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import io.flotilla.scenarios.zookeeper.ZooKeeperCluster;
 import io.flotilla.scenarios.zookeeper.comparison.DifferenceExamples.Example;
 import io.flotilla.scenarios.zookeeper.comparison.RawDriver.Greeting;
+import io.flotilla.zookeeper.gateway.TreeClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -29,8 +30,6 @@ import org.apache.zookeeper.proto.GetACLRequest;
 import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
 import org.apache.zookeeper.proto.GetChildren2Request;
 import org.apache.zookeeper.proto.GetDataRequest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -38,8 +37,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -47,9 +51,13 @@ import org.slf4j.LoggerFactory;
  * {@code -Dzookeeper.seeds=300} runs more seeds, and {@code -Dzookeeper.first-seed=17} begins at another.
  *
  * <p>The tests share both trees. Those that change the root or leave different trees run last.
+ *
+ * <p>With linearizable reads, the sessions use all nodes. With local reads, they share a follower, so that each sees the others' writes.
  */
 @Tag("slow")
 @Tag("zookeeper")
+@ParameterizedClass(name = "local reads: {0}")
+@ValueSource(booleans = {false, true})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ZooKeeperComparisonTest {
   private static final int USUAL_SEEDS = 6;
@@ -61,21 +69,30 @@ class ZooKeeperComparisonTest {
   private static Server zooKeeper;
   private static Server flotilla;
 
-  @BeforeAll
-  static void startBoth(@TempDir Path folder) throws Exception {
+  @Parameter
+  boolean hasLocalReads;
+
+  @BeforeParameterizedClassInvocation
+  static void startBoth(boolean hasLocalReads, @TempDir Path folder) throws Exception {
     // ZooKeeper logs each bad request with a stack trace.
     ((Logger) LoggerFactory.getLogger("org.apache.zookeeper")).setLevel(Level.OFF);
     reference = new RealZooKeeper(folder.resolve("zookeeper"));
     zooKeeper = new Server(List.of(reference.address()), reference::sweep);
     Path users = Files.writeString(folder.resolve("sasl-users"), Server.SASL_USER + ":" + Server.SASL_PASSWORD);
     cluster = ZooKeeperCluster.start(folder.resolve("flotilla"), 3,
-        "flotilla.zookeeper.sasl-users=" + users, "flotilla.zookeeper.container-delay=20 ms");
+        "flotilla.zookeeper.sasl-users=" + users, "flotilla.zookeeper.container-delay=20 ms",
+        "flotilla.zookeeper.local-reads=" + (hasLocalReads ? "on" : "off"));
     InetAddress host = reference.address().getAddress();
-    flotilla = new Server(cluster.nodes().ids().stream().map(id -> new InetSocketAddress(host, cluster.port(id))).toList(),
-        () -> {});
+    List<String> nodes = hasLocalReads ? List.of(follower()) : cluster.nodes().ids();
+    flotilla = new Server(nodes.stream().map(id -> new InetSocketAddress(host, cluster.port(id))).toList(), () -> {});
   }
 
-  @AfterAll
+  private static String follower() {
+    String leader = cluster.nodes().leader(TreeClient.GROUP);
+    return cluster.nodes().ids().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+  }
+
+  @AfterParameterizedClassInvocation
   static void stopBoth() throws Exception {
     try (RealZooKeeper _ = reference; ZooKeeperCluster _ = cluster) {
       // This closes those that have started.

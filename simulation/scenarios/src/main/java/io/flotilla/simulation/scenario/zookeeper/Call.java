@@ -9,8 +9,8 @@ final class Call {
   /** Rises in the order in which calls are sent. */
   int number;
   long sessionId;
-  /** The tree had reached this zxid when the call was sent. */
-  long sentAtZxid;
+  /** Its answer must not be older. Except for a local read, this was the tree's zxid when the call was sent. */
+  long leastZxid;
   /** Present once the call has changed the tree. */
   Optional<ModelTree.Outcome> effect = Optional.empty();
   /** Present once the client has the answer. */

@@ -18,6 +18,7 @@ import org.apache.zookeeper.proto.GetChildren2Response;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.apache.zookeeper.proto.SetDataResponse;
+import org.apache.zookeeper.proto.SyncResponse;
 
 /**
  * The znodes at one zxid, in a sorted map. A write makes a copy. The model knows no ACLs and no invalid paths, and its root has no
@@ -145,6 +146,7 @@ final class ModelTree {
         case Op.GetData(var path, var _) ->
             Outcome.of(Wire.OK, new GetDataResponse(existing(path).bytes(), existingStat(path)));
         case Op.GetChildren(var path, var _) -> Outcome.of(Wire.OK, new GetChildren2Response(children(path), existingStat(path)));
+        case Op.Sync(var path) -> Outcome.of(Wire.OK, new SyncResponse(path));
         case Op.AddWatch _ -> Outcome.of(Wire.OK, new ErrorResponse(Wire.OK));
         case Op.RemoveWatches _, Op.SetWatches _, Op.CloseSession _ -> Outcome.of(Wire.OK);
       };

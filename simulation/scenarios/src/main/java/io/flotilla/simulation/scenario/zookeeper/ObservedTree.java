@@ -11,6 +11,8 @@ import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +30,7 @@ final class ObservedTree extends ObservedMachine {
   static final class Replicas {
     private final Map<Long, State> states = new HashMap<>();
     private long latestIndex;
+    int restores;
   }
 
   /** The size and the alarm come from indexes, which a restore must rebuild. */
@@ -61,6 +64,12 @@ final class ObservedTree extends ObservedMachine {
       world.fail(broken);
     }
     return reply;
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    super.restore(content);
+    replicas.restores++;
   }
 
   private TreeReply ask(TreeQuery query) {

@@ -18,6 +18,7 @@ import org.apache.zookeeper.proto.MultiHeader;
 import org.apache.zookeeper.proto.RemoveWatchesRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetWatches2;
+import org.apache.zookeeper.proto.SyncRequest;
 
 /** A request of a simulated client. */
 sealed interface Op {
@@ -138,6 +139,18 @@ sealed interface Op {
     @Override
     public List<Record> records() {
       return List.of(new GetChildren2Request(path, watches));
+    }
+  }
+
+  record Sync(String path) implements Op {
+    @Override
+    public int opcode() {
+      return 9;
+    }
+
+    @Override
+    public List<Record> records() {
+      return List.of(new SyncRequest(path));
     }
   }
 

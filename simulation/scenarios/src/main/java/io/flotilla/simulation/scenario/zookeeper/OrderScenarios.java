@@ -91,7 +91,7 @@ final class OrderScenarios {
     story.end();
   }
 
-  /** Reads, writes and deletes form separate runs. A failed {@code multi} leaves nothing behind. */
+  /** Reads, writes and deletes follow each other at random. A failed {@code multi} leaves nothing behind. */
   static void pipelines(World world) {
     ZooKeeperStory story = new ZooKeeperStory(world);
     SimulatedClient client = story.connect(story.follower(0));

@@ -282,7 +282,7 @@ final class SimulatedClient implements SimulatedSocket.Listener {
 
   private void check(Call call, ReplyHeader header, byte[] body) {
     if (call.op instanceof Op.SetWatches piece) {
-      watchLaw.onSetAgain(piece, call.sentAtZxid);
+      watchLaw.onSetAgain(piece, call.leastZxid);
       return;
     }
     laws.onAnswer(call, header, body, lastZxid);

@@ -18,8 +18,6 @@ import org.apache.zookeeper.proto.ConnectResponse;
 
 /** A TCP connection between a client and a gateway. Each direction delays its frames, and keeps their order. */
 final class SimulatedSocket implements ClientSocket {
-  /** Far below the real limit, so that short pipelines pause the reading too. */
-  private static final int MAX_UNANSWERED_FRAMES = 16;
   private static final int LONGEST_DELAY_NANOS = 500_000;
 
   /** The client's end. */
@@ -35,6 +33,7 @@ final class SimulatedSocket implements ClientSocket {
   private final int incarnation;
   private final Gateway gateway;
   private final SessionLaws sessions;
+  private final int maxUnansweredFrames;
   private final Listener listener;
   private final Deque<Runnable> toGateway = new ArrayDeque<>();
   private final Deque<Runnable> toClient = new ArrayDeque<>();
@@ -49,13 +48,14 @@ final class SimulatedSocket implements ClientSocket {
   /** The end of the client's frames has arrived, and the gateway does not know that yet. */
   private boolean hasUnreadEnd;
 
-  SimulatedSocket(Node node, Gateway gateway, SessionLaws sessions, RandomGenerator random, Listener listener) {
+  SimulatedSocket(Node node, Gateway gateway, SessionLaws sessions, RandomGenerator random, int maxUnansweredFrames, Listener listener) {
     this.world = node.world();
     this.random = random;
     this.node = node;
     this.incarnation = node.incarnation();
     this.gateway = gateway;
     this.sessions = sessions;
+    this.maxUnansweredFrames = maxUnansweredFrames;
     this.listener = listener;
     carryToGateway(() -> gateway.accepted(this));
   }
@@ -151,7 +151,7 @@ final class SimulatedSocket implements ClientSocket {
 
   @Override
   public boolean isPaused() {
-    return unansweredFrames >= MAX_UNANSWERED_FRAMES;
+    return unansweredFrames >= maxUnansweredFrames;
   }
 
   @Override

@@ -13,21 +13,26 @@ import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.zookeeper.proto.ReplyHeader;
 
 /**
  * Checks that the clients' histories are linearizable. The log only supplies the order of the writes. The model repeats them, and
- * each answer must equal the model's at the answer's zxid. That zxid must not be older than the request.
+ * each answer must equal the model's at the answer's zxid. That zxid must not be older than the request. A local read may be
+ * older by a session timeout, but not older than its session's previous answer.
  */
 final class TreeLaws {
   static final String LINEARIZABLE = "Linearizability";
+  static final String BOUNDED_STALENESS = "Bounded staleness";
   static final String IN_ORDER = "Requests in order";
   static final String AT_MOST_ONCE = "At most once";
   static final String EPHEMERALS = "Ephemeral znodes";
@@ -35,9 +40,14 @@ final class TreeLaws {
   static final String WHOLE_IMPORTS = "Whole imports";
   /** The root, {@code /zookeeper} and its two children. */
   private static final int BUILT_IN_ZNODES = 4;
+  /** The addition covers the tick of a client, and the drift of clocks. */
+  private static final Duration MAX_AGE = SessionLaws.TIMEOUT.plusMillis(200);
 
   final History history = new History();
   final SessionLaws sessions;
+  private final World world;
+  private final boolean hasLocalReads;
+  private final NavigableMap<Long, Long> zxidByNanos = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
   private final List<Call> calls = new ArrayList<>();
   /** For each session, the number of its latest call that has an effect or an answer. */
   private final Map<Long, Integer> settled = new HashMap<>();
@@ -45,7 +55,9 @@ final class TreeLaws {
   private Optional<ModelTree> imported = Optional.empty();
   private boolean isImporting;
 
-  TreeLaws(World world) {
+  TreeLaws(World world, boolean hasLocalReads) {
+    this.world = world;
+    this.hasLocalReads = hasLocalReads;
     sessions = new SessionLaws(world);
   }
 
@@ -66,13 +78,17 @@ final class TreeLaws {
     calls.add(call);
     call.number = calls.size();
     call.sessionId = sessionId;
-    call.sentAtZxid = history.zxid();
+    call.leastZxid = isLocalRead(call.op) ? zxidByNanos.floorEntry(world.nowNanos() - MAX_AGE.toNanos()).getValue() : history.zxid();
     if (call.op instanceof Op.CloseSession) {
       sessions.onClosing(sessionId);
     }
     byte[] body = Wire.write(call.op.records());
     return ByteBuffer.allocate(body.length + 3 * Integer.BYTES)
         .putInt(xidOf(call)).putInt(call.op.opcode()).put(body).putInt(call.number).array();
+  }
+
+  private boolean isLocalRead(Op op) {
+    return hasLocalReads && !(op instanceof Op.Write || op instanceof Op.Sync || op instanceof Op.CloseSession);
   }
 
   static int xidOf(Call call) {
@@ -87,8 +103,8 @@ final class TreeLaws {
       require(call.op instanceof Op.Write && call.effect.isEmpty(), LINEARIZABLE, "%s is refused by a full group", call);
       return;
     }
-    require(zxid >= call.sentAtZxid, LINEARIZABLE, "%s was sent at zxid %d, and has an answer of %d", call,
-        call.sentAtZxid, zxid);
+    require(zxid >= call.leastZxid, isLocalRead(call.op) ? BOUNDED_STALENESS : LINEARIZABLE,
+        "%s must see zxid %d, but has an answer of %d", call, call.leastZxid, zxid);
     require(zxid >= lastZxid + (call.effect.isPresent() ? 1 : 0), IN_ORDER, "%s has zxid %d after %d", call, zxid, lastZxid);
     ModelTree.Outcome expected = call.effect.orElseGet(() -> history.at(zxid).answer(call.op, ModelTree.Moment.NONE));
     long expectedZxid = expected.next().map(ModelTree::zxid).orElse(zxid);
@@ -109,6 +125,8 @@ final class TreeLaws {
     TreeReply.Summary summary = (TreeReply.Summary) tree.apply(new TreeQuery.Summarize());
     if (command instanceof TreeCommand.Write write && reply instanceof TreeReply.Answers(var answers)) {
       onRun(write, answers, timeMillis);
+    } else if (command instanceof TreeCommand.WriteAndRead mixed && reply instanceof TreeReply.Answers(var answers)) {
+      onRun(mixed.write(), answers, timeMillis);
     } else if (reply instanceof TreeReply.Attached attached) {
       require(!isImporting, WHOLE_IMPORTS, "a session begins during an import");
       sessions.onAttached(attached.attachment().sessionId());
@@ -119,6 +137,7 @@ final class TreeLaws {
       onEndings(summary.zxid(), timeMillis, tree);
     }
     compare(summary);
+    zxidByNanos.put(world.nowNanos(), history.zxid());
   }
 
   private void onRun(TreeCommand.Write write, List<Answer> answers, long timeMillis) {

@@ -28,6 +28,7 @@ final class WatchLaw {
   WatchLaw(History history) {
     this.history = history;
     next = history.changes().size();
+    lastZxid = history.zxid(); // The client may have seen all of this at another node.
   }
 
   void onEvent(Event event) {
@@ -54,9 +55,9 @@ final class WatchLaw {
     }
   }
 
-  /** This answer does not say which tree it has seen. One of those since the request must explain the missed events. */
-  void onSetAgain(Op.SetWatches piece, long sentAtZxid) {
-    List<ModelTree> trees = LongStream.rangeClosed(Math.max(sentAtZxid, lastZxid), history.zxid()).mapToObj(history::at)
+  /** This answer does not say which tree it has seen. One of those that it may see must explain the missed events. */
+  void onSetAgain(Op.SetWatches piece, long leastZxid) {
+    List<ModelTree> trees = LongStream.rangeClosed(Math.max(leastZxid, lastZxid), history.zxid()).mapToObj(history::at)
         .filter(tree -> missedIn(tree, piece).equals(missed)).toList();
     require(!trees.isEmpty(), EXACT, "%.300s gets the events %.200s", piece, missed);
     missed.clear();

@@ -36,22 +36,32 @@ final class WatchScenarios {
 
   /** The connection has no other watch. Its gateway's feed is busy for a neighbour. */
   void changeBetweenReadAndWatch() {
-    story.call(story.connect(story.follower(0)), new Op.AddWatch(PATH, false));
-    race(story.connect(story.follower(0)), new Op.GetData(PATH, true));
+    for (Node gateway : gateways()) {
+      story.call(story.connect(gateway), new Op.AddWatch(PATH, false));
+      race(story.connect(gateway), new Op.GetData(PATH, true));
+    }
   }
 
   /** A persistent watch fires all the time, also while the reads of one-time watches are in progress. */
   void eventOvertakesAnswer() {
-    SimulatedClient watcher = story.connect(story.follower(0));
-    story.call(watcher, new Op.AddWatch(PATH, true));
-    race(watcher, new Op.Exists(PATH, true));
+    for (Node gateway : gateways()) {
+      SimulatedClient watcher = story.connect(gateway);
+      story.call(watcher, new Op.AddWatch(PATH, true));
+      race(watcher, new Op.Exists(PATH, true));
+    }
   }
 
   /** The reads set no watch, and see the writes whose events are still in the feed. */
   void dataBeforeEvent() {
-    SimulatedClient watcher = story.connect(story.follower(0));
-    story.call(watcher, new Op.AddWatch(PATH, false));
-    race(watcher, new Op.GetData(PATH, false));
+    for (Node gateway : gateways()) {
+      SimulatedClient watcher = story.connect(gateway);
+      story.call(watcher, new Op.AddWatch(PATH, false));
+      race(watcher, new Op.GetData(PATH, false));
+    }
+  }
+
+  private List<Node> gateways() {
+    return List.of(story.startNodeWithoutReplica(), story.follower(0));
   }
 
   /** Makes the read at about the time of a write, again and again. */
@@ -70,10 +80,7 @@ final class WatchScenarios {
 
   /** The gateway has no replica. It still reaches the old leader, which never sees the write. */
   void feedAtDeposedLeader() {
-    story.cluster.expectDone(ZooKeeperStory.LIMIT, () -> story.cluster.placement("n1").setBalancing(false));
-    Node gateway = world.node("n4");
-    gateway.start();
-    SimulatedClient watcher = story.connect(gateway);
+    SimulatedClient watcher = story.connect(story.startNodeWithoutReplica());
     story.call(watcher, new Op.GetData(PATH, true));
     Node old = story.leader();
     for (Node follower : List.of(story.follower(0), story.follower(1))) {
@@ -91,7 +98,7 @@ final class WatchScenarios {
 
   /** The leader remembers only a few changes. The gateway is paused during more. */
   void leaderForgetsPosition() {
-    Node gateway = story.follower(0);
+    Node gateway = story.startNodeWithoutReplica();
     SimulatedClient watcher = story.connect(gateway);
     story.create(writer, Op.Mode.PERSISTENT, "/watched");
     story.call(watcher, new Op.GetData("/watched", true));
@@ -145,10 +152,11 @@ final class WatchScenarios {
       story.create(writer, Op.Mode.PERSISTENT, PATH + "/z" + child + "c".repeat(3_000));
     }
     story.create(writer, Op.Mode.PERSISTENT, firstChild(0));
-    List<SimulatedClient> listers = Stream.of(0, 0, 1).map(index -> story.connect(story.follower(index))).toList();
+    Node remote = story.startNodeWithoutReplica();
+    List<SimulatedClient> listers = Stream.of(remote, remote, story.follower(0)).map(story::connect).toList();
     Node leader = story.leader();
     LinkConditions slow = new LinkConditions(Delay.millis(10, 12), Delay.micros(50, 150), 0, 0, 0, 0);
-    world.network().setConditions(story.follower(0), leader, slow);
+    world.network().setConditions(remote, leader, slow);
     int renames = 0;
     for (boolean leaderDies : List.of(false, true)) {
       List<Call> lists = listers.stream().map(lister -> lister.send(new Op.GetChildren(PATH, true))).toList();

@@ -43,32 +43,36 @@ final class ZooKeeperStory {
   private static final int MAX_FRAME_BYTES = 1_048_575;
 
   /** {@code config} has lines of {@code application.conf}. */
-  record Setup(int nodes, TreeStateMachine.Limits limits, int maxFrameBytes, String config) {
-    static final Setup USUAL = new Setup(VOTERS, TreeStateMachine.Limits.USUAL, MAX_FRAME_BYTES, "");
+  record Setup(int nodes, TreeStateMachine.Limits limits, int maxFrameBytes, String config, boolean hasLocalReads) {
+    static final Setup USUAL = new Setup(VOTERS, TreeStateMachine.Limits.USUAL, MAX_FRAME_BYTES, "", false);
 
     Setup withNodes(int count) {
-      return new Setup(count, limits, maxFrameBytes, config);
+      return new Setup(count, limits, maxFrameBytes, config, hasLocalReads);
     }
 
     Setup withHistoryBytes(long bytes) {
-      return new Setup(nodes, limits.withHistoryBytes(bytes), maxFrameBytes, config);
+      return new Setup(nodes, limits.withHistoryBytes(bytes), maxFrameBytes, config, hasLocalReads);
     }
 
     Setup withSessionAnswerBytes(long bytes) {
-      return new Setup(nodes, new TreeStateMachine.Limits(limits.historyBytes(), bytes), maxFrameBytes, config);
+      return new Setup(nodes, new TreeStateMachine.Limits(limits.historyBytes(), bytes), maxFrameBytes, config, hasLocalReads);
     }
 
     Setup withMaxFrameBytes(int bytes) {
-      return new Setup(nodes, limits, bytes, config);
+      return new Setup(nodes, limits, bytes, config, hasLocalReads);
     }
 
     Setup withConfig(String lines) {
-      return new Setup(nodes, limits, maxFrameBytes, lines);
+      return new Setup(nodes, limits, maxFrameBytes, lines, hasLocalReads);
+    }
+
+    Setup withLocalReads(boolean isOn) {
+      return new Setup(nodes, limits, maxFrameBytes, config, isOn);
     }
 
     GatewaySettings gateway() {
       return new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT, ModelTree.CONTAINER_DELAY, maxFrameBytes,
-          4 * maxFrameBytes, 1_000, 10_000, List.of(), false, false);
+          4 * maxFrameBytes, 1_000, 10_000, List.of(), false, false, hasLocalReads);
     }
   }
 
@@ -79,6 +83,8 @@ final class ZooKeeperStory {
   private final Map<String, Gateway> gateways = new HashMap<>();
   private final List<SimulatedClient> clients = new ArrayList<>();
   private int lastValue;
+  /** Far below the real limit, so that short pipelines pause the reading too. */
+  private int maxUnansweredFrames = 16;
 
   ZooKeeperStory(World world) {
     this(world, Setup.USUAL);
@@ -86,7 +92,7 @@ final class ZooKeeperStory {
 
   ZooKeeperStory(World world, Setup setup) {
     this.world = world;
-    laws = new TreeLaws(world);
+    laws = new TreeLaws(world, setup.hasLocalReads());
     cluster = ClusterSimulation.of(world, VOTERS, setup.nodes() - VOTERS).config(setup.config())
         .with(node -> startService(node, setup));
     world.nodes().stream().limit(VOTERS).forEach(Node::start);
@@ -143,6 +149,19 @@ final class ZooKeeperStory {
     return group().replicas().keySet().stream().map(world::node).filter(node -> node != leader).toList().get(index);
   }
 
+  /** Starts n4. Its gateway must ask the leader for everything. */
+  Node startNodeWithoutReplica() {
+    cluster.expectDone(LIMIT, () -> cluster.placement("n1").setBalancing(false));
+    Node node = world.node("n4");
+    node.start();
+    return node;
+  }
+
+  /** How many snapshots the replicas have loaded. */
+  int restores() {
+    return replicas.restores;
+  }
+
   /** Delays each message between nodes by a random time, so that messages overtake each other. */
   void reorderMessages() {
     world.network().setConditions(new LinkConditions(Delay.micros(50, 10_000), Delay.micros(50, 10_000), 0, 0, 0, 0));
@@ -170,10 +189,16 @@ final class ZooKeeperStory {
   SimulatedClient newClient(List<Node> nodes) {
     RandomGenerator random = world.newRandom();
     SimulatedClient client = new SimulatedClient(world, laws,
-        (node, listener) -> new SimulatedSocket(world.node(node), gateways.get(node), laws.sessions, random, listener),
+        (node, listener) ->
+            new SimulatedSocket(world.node(node), gateways.get(node), laws.sessions, random, maxUnansweredFrames, listener),
         nodes.stream().map(Node::id).toList());
     clients.add(client);
     return client;
+  }
+
+  /** Gives later sockets the limit of real ones. */
+  void allowLongPipelines() {
+    maxUnansweredFrames = 1_000;
   }
 
   SimulatedClient connect(Node... nodes) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Clients pipeline random requests on a few paths. Meanwhile nodes and sockets fail, clocks drift and jump, and old commands arrive
- * again. Afterwards each client must get its events, and the sessions of silent clients must end.
+ * again. Afterwards each client must get its events, and the sessions of silent clients must end. Half of the runs have local reads.
  */
 final class ZooKeeperSwarm {
   private static final Duration CHAOS = Duration.ofSeconds(5);
@@ -35,10 +35,11 @@ final class ZooKeeperSwarm {
   ZooKeeperSwarm(World world) {
     this.world = world;
     random = world.newRandom();
-    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d }"
+    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d, log-cache-size = %<d }"
         .formatted(10 + random.nextInt(100), random.nextInt(2) * 100_000);
     long historyBytes = random.nextBoolean() ? 8_000 : TreeStateMachine.HISTORY_BYTES;
-    story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withNodes(NODES).withHistoryBytes(historyBytes).withConfig(config));
+    story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withNodes(NODES).withHistoryBytes(historyBytes).withConfig(config)
+        .withLocalReads(random.nextBoolean()));
   }
 
   void play() {
@@ -93,11 +94,12 @@ final class ZooKeeperSwarm {
   private Op anyRead() {
     String path = anyOf(PATHS);
     boolean watches = random.nextInt(4) > 0;
-    return switch (random.nextInt(11)) {
+    return switch (random.nextInt(12)) {
       case 0, 1, 2 -> new Op.Exists(path, watches);
       case 3, 4, 5 -> new Op.GetData(path, watches);
       case 6, 7, 8 -> new Op.GetChildren(path, watches);
       case 9 -> new Op.AddWatch(path, random.nextBoolean());
+      case 10 -> new Op.Sync(path);
       default -> new Op.RemoveWatches(path);
     };
   }
