@@ -72,7 +72,8 @@ final class Following {
     long provenIndex = append.prevLogIndex() + append.entries().size();
     List<LogEntry> news = withoutKnown(state.log(), append.entries());
     Step appended = news.isEmpty() ? Step.to(state) : append(state, news);
-    return appended.then(next -> commit(next, Math.min(append.leaderCommit(), provenIndex)))
+    long leaderCommit = Math.max(append.leaderCommit(), state.localReads().noticedIndex());
+    return appended.then(next -> commit(next, Math.min(leaderCommit, provenIndex)))
         .then(next -> acknowledge(next, append, provenIndex));
   }
 
@@ -118,7 +119,8 @@ final class Following {
     long heldIndex = Math.min(leaderCommit, state.log().lastIndex());
     boolean isProven = heldIndex > state.commitIndex() && state.log().termAt(heldIndex) == state.currentTerm();
     boolean mayApply = state.role() instanceof Role.Follower && !isInstalling(state) && !state.isStalled();
-    return isProven && mayApply ? commit(state, heldIndex) : Step.to(state);
+    RaftState noticed = state.withLocalReads(state.localReads().withNoticed(leaderCommit));
+    return isProven && mayApply ? commit(noticed, heldIndex) : Step.to(noticed);
   }
 
   /**

@@ -27,7 +27,7 @@ public record ReadRounds(long round, long roundStartedNanos, Optional<Long> conf
   static final ReadRounds NONE = new ReadRounds(0, 0, Optional.empty(), Long.MAX_VALUE, List.of(), List.of(), false);
 
   private static final long NANOS_PER_ROUND = 1_000_000;
-  private static final int MAX_OPEN_ROUNDS = 16;
+  private static final int MAX_OPEN_ROUNDS = 32;
 
   public ReadRounds {
     open = List.copyOf(open);
@@ -41,11 +41,13 @@ public record ReadRounds(long round, long roundStartedNanos, Optional<Long> conf
 
   /**
    * Each millisecond of a round trip allows one more round at a time. So across zones a read need not wait for the round of
-   * another read, and on a fast network the batches stay large.
+   * another read, and on a fast network the batches stay large. If a burst has used up these rounds, another one may start
+   * each millisecond. Otherwise all later reads would wait until the burst is answered.
    */
-  boolean hasRoom() {
+  boolean hasRoom(long nowNanos) {
     long more = quickestNanos == Long.MAX_VALUE ? 0 : quickestNanos / NANOS_PER_ROUND;
-    return !isServing() || open.size() < Math.min(1 + more, MAX_OPEN_ROUNDS);
+    boolean isDue = more > 0 && nowNanos - roundStartedNanos >= NANOS_PER_ROUND;
+    return !isServing() || (open.size() < MAX_OPEN_ROUNDS && (open.size() <= more || isDue));
   }
 
   /** All reads that have no answer yet. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * reads. A round is a numbered heartbeat. Every answer to it confirms the leadership of the term, even one that refuses the append.
  */
 final class Reads {
-  /** Followers repeat their questions while a leader cannot commit. It drops the later ones, and they time out. */
+  /** The followers' questions pile up while a leader cannot commit. It drops the later ones, and they time out. */
   private static final int MAX_WAITING = 4096;
 
   private Reads() {}
@@ -60,7 +60,7 @@ final class Reads {
   /** Starts a round for the waiting reads. If too many are in progress, they wait for the end of one. */
   static Step maybeBeginRound(RaftState state, long nowNanos) {
     if (!(state.role() instanceof Role.Leader leader) || leader.reads().waiting().isEmpty()
-        || !leader.reads().hasRoom() || !knowsWhatIsCommitted(state, leader)) {
+        || !leader.reads().hasRoom(nowNanos) || !knowsWhatIsCommitted(state, leader)) {
       return Step.to(state);
     }
     return Replication.sendHeartbeats(withNextRound(state, leader, nowNanos), followersToAsk(state, leader, nowNanos))

@@ -81,6 +81,23 @@ class ReadRulesTest {
     assertThat(receiversOfRound(step(next.next(), new Input.TimerFired(Timer.HEARTBEAT)), 2)).as("if it is late").contains(N2, N3);
   }
 
+  @ParameterizedTest(name = "with a round trip of {0} µs, reads that are {1} µs apart get {2} rounds")
+  @CsvSource({"900, 0, 1", "900, 1000, 1", "2000, 0, 3", "2000, 100, 7", "2000, 1000, 32", "90000, 0, 32"})
+  void aSlowNetworkAllowsSeveralRoundsAtATime(long roundTripMicros, long apartMicros, int rounds) {
+    long nanos = NOW + roundTripMicros * 1000;
+    RaftState state = RaftCore.step(step(ready, new Input.Read(0, Input.ReadMode.READ_INDEX)).next(),
+        new Input.Received(new RaftMessage.AppendAccepted(2, N3, 0, 1)), nanos).next();
+    for (int read = 1; read <= 50; read++) {
+      state = RaftCore.step(state, new Input.Read(read, Input.ReadMode.READ_INDEX), nanos + read * apartMicros * 1000).next();
+    }
+
+    assertThat(Replication.leader(state).reads().open()).hasSize(rounds);
+    assertThat(receive(state, new RaftMessage.AppendAccepted(2, N3, 0, 2)).effects()).filteredOn(Effect.ReadReady.class::isInstance)
+        .containsExactly(new Effect.ReadReady(List.of(1L), 2));
+    assertThat(receive(state, new RaftMessage.AppendAccepted(2, N3, 0, 1 + rounds)).effects())
+        .filteredOn(Effect.ReadReady.class::isInstance).hasSize(rounds);
+  }
+
   private static List<PeerId> receiversOfRound(Step step, long round) {
     return step.effects().stream().flatMap(effect ->
         effect instanceof Effect.Send(var to, RaftMessage.AppendEntries append) && append.round() == round ? Stream.of(to) : Stream.empty()).toList();

@@ -93,7 +93,6 @@ public final class RaftPeer {
 
   private static final Duration DECLARATION_LASTS = Duration.ofMinutes(1);
 
-
   /** Size of the entries in one journal event. A larger write forms an event of its own. */
   private static final long MAX_WRITE_BYTES = 4 << 20;
 

@@ -1,6 +1,8 @@
 package io.flotilla.simulation.law;
 
 import io.flotilla.raft.EntryLog;
+import io.flotilla.raft.Input;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
@@ -9,20 +11,28 @@ import java.util.Map;
 
 /**
  * Only leaders decide what is committed. Followers learn it from them: "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index
- * of last new entry)" (Figure 2, AppendEntries, step 5). So a follower commits only what a leader has committed.
+ * of last new entry)" (Figure 2, AppendEntries, step 5). So a follower commits only what a leader has committed. A read index
+ * and a commit notice count like leaderCommit, also for entries that arrive later.
  */
 public final class CommitmentByLeaders implements Law {
   private final Map<Long, Long> termsByIndex = new HashMap<>();
+  private final Map<PeerId, Long> noticedIndexes = new HashMap<>();
 
   @Override
   public void stepped(Stepped stepped) {
     RaftState before = stepped.before();
     RaftState after = stepped.after();
+    if (stepped.input() instanceof Input.Received(RaftMessage.ReadIndex answer)) {
+      onNoticed(stepped, answer.term(), answer.readIndex());
+    } else if (stepped.input() instanceof Input.Received(RaftMessage.CommitNotice notice)) {
+      onNoticed(stepped, notice.term(), notice.commitIndex());
+    }
     if (after.commitIndex() == before.commitIndex()) {
       return;
     }
     if (stepped.received().isPresent() && stepped.received().get() instanceof RaftMessage.AppendEntries append) {
-      long proven = Math.min(append.leaderCommit(), append.prevLogIndex() + append.entries().size());
+      long leaderCommit = Math.max(append.leaderCommit(), noticedIndexes.getOrDefault(stepped.peer(), 0L));
+      long proven = Math.min(leaderCommit, append.prevLogIndex() + append.entries().size());
       Law.require(after.commitIndex() <= proven, "Commitment by leaders: %s commits up to %d because of %s, which proves only up to %d",
           stepped.peer(), after.commitIndex(), append, proven);
     }
@@ -37,5 +47,13 @@ public final class CommitmentByLeaders implements Law {
             stepped.peer(), index, term, termsByIndex.getOrDefault(index, 0L));
       }
     }
+  }
+
+  private void onNoticed(Stepped stepped, long term, long index) {
+    noticedIndexes.merge(stepped.peer(), index, Math::max);
+    Law.require(termsByIndex.getOrDefault(index, 0L) == term,
+        "Commitment by leaders: %s is told that entry %d of term %d is committed, but it is not", stepped.peer(), index, term);
+    Law.require(stepped.after().commitIndex() <= Math.max(index, stepped.before().commitIndex()),
+        "Commitment by leaders: %s commits up to %d because of %s", stepped.peer(), stepped.after().commitIndex(), stepped.input());
   }
 }
