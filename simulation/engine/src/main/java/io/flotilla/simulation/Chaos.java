@@ -48,6 +48,9 @@ final class Chaos {
     every(faults.stallEvery(), this::stallSomething);
     every(faults.changeEvery(), this::changeMembership);
     every(faults.transferEvery(), this::transferLeadership);
+    if (simulation.hasFollowerReads()) {
+      every(faults.clientEvery().multipliedBy(2), () -> simulation.client().localRead(anybody()));
+    }
     if (simulation.hasPulses()) {
       every(HANG_EVERY, this::freezeDisk);
       every(BUSY_OR_IDLE_FOR, () -> isIdle = !isIdle);

@@ -15,9 +15,11 @@ import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +39,7 @@ public final class ReplicaClient {
   private final Node node;
   private final ActorRef<Replies> replyTo;
   private final Map<Long, CompletableFuture<Reply>> waiting = new HashMap<>();
+  private final Set<Long> localReads = new HashSet<>();
   private long lastRequestId;
   private long acknowledged;
 
@@ -79,6 +82,13 @@ public final class ReplicaClient {
   /** Asks a running replica whether it is the leader. A reply comes unless the node crashes first. */
   public CompletionStage<Reply> askWhetherLeader(PeerId peer) {
     return deliver(peer, new Request.AskWhetherLeader(++lastRequestId));
+  }
+
+  /** A linearizable read of the replica's own node, which a follower may serve. A reply comes unless the node is down or crashes. */
+  public CompletionStage<Reply> localRead(PeerId peer) {
+    localReads.add(++lastRequestId);
+    group.watch().onReadAsked(lastRequestId);
+    return deliver(peer, new Request.IndexedRead(new Request.Read(lastRequestId, new byte[0]), 0, true));
   }
 
   private CompletionStage<Reply> deliver(PeerId peer, Request request) {
@@ -152,8 +162,11 @@ public final class ReplicaClient {
     if (answer == null) {
       return;   // a reply that the network duplicated
     }
+    boolean isLocalRead = localReads.remove(reply.requestId());
     switch (reply) {
-      case Reply.Applied _ -> acknowledged++;
+      case Reply.Applied _ when !isLocalRead -> acknowledged++;
+      case Reply.Applied(long readId, _, byte[] result) when readsTellIndexes ->
+          group.watch().onReadAnswered(readId, RecordingMachine.indexIn(result));
       case Reply.Answered(long readId, byte[] result) when readsTellIndexes ->
           group.watch().onReadAnswered(readId, RecordingMachine.indexIn(result));
       default -> { }

@@ -73,6 +73,7 @@ public final class Simulation implements AutoCloseable {
   private Optional<Faults> faults = Optional.empty();
   private String config = "";
   private boolean hasPulses;
+  private boolean hasFollowerReads;
   private GroupWatch watch;
   private RaftGroupSettings settings;
   private Membership bootstrap = Membership.NONE;
@@ -167,6 +168,16 @@ public final class Simulation implements AutoCloseable {
 
   boolean hasPulses() {
     return hasPulses;
+  }
+
+  /** Lets the random clients also read at followers. */
+  public Simulation followerReads() {
+    hasFollowerReads = true;
+    return this;
+  }
+
+  boolean hasFollowerReads() {
+    return hasFollowerReads;
   }
 
   /** Starts all nodes. */

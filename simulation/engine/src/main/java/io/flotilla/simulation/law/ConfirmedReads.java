@@ -7,16 +7,19 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.ReadRounds;
+import io.flotilla.raft.ReadRounds.Reader;
 import io.flotilla.raft.Role;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * A leader serves a read only if a majority has confirmed its leadership since the read arrived. It must also have committed an entry of its own
  * term, because until then it may lack its predecessor's commit index (§8). A lease read may instead rely on a confirmation that was requested
  * less than a lease ago, unless the leader has told a successor to campaign (thesis §6.4.1).
+ *
+ * <p>The same holds for the read index that a follower gets. Its question must be of the leader's term, and counts as its confirmation.
  *
  * <p>A confirmation stays valid if the membership changes later. A server that can win alone in C_new has received C_new from the leader after
  * the confirmation, so it waits before it campaigns.
@@ -29,7 +32,7 @@ public final class ConfirmedReads implements Law {
   private static final class Leadership {
     private final Map<Long, Long> askedNanos = new HashMap<>();
     private final Map<PeerId, Long> answered = new HashMap<>();
-    private final Map<Long, Asked> reads = new HashMap<>();
+    private final Map<Reader, Asked> reads = new HashMap<>();
     private Optional<Long> confirmedNanos = Optional.empty();
     private long latestRound;
     private boolean handingOver;
@@ -45,7 +48,9 @@ public final class ConfirmedReads implements Law {
   public void stepped(Stepped stepped) {
     Leadership own = of(stepped.peer(), stepped.after().currentTerm());
     if (stepped.input() instanceof Input.Read read) {
-      own.reads.put(read.readId(), new Asked(own.latestRound, stepped.before().commitIndex()));
+      own.reads.put(new Reader(stepped.peer(), read.readId()), new Asked(own.latestRound, stepped.before().commitIndex()));
+    } else if (stepped.input() instanceof Input.Received(RaftMessage.AskReadIndex ask) && ask.term() == stepped.before().currentTerm()) {
+      Asked _ = own.reads.putIfAbsent(new Reader(ask.followerId(), ask.readId()), new Asked(own.latestRound, stepped.before().commitIndex()));
     }
     if (stepped.before().role() instanceof Role.Leader && mayRenewLease(stepped)) {
       renewLease(stepped, own);
@@ -61,7 +66,10 @@ public final class ConfirmedReads implements Law {
           Long _ = own.askedNanos.putIfAbsent(append.round(), stepped.nowNanos());
         }
         case Effect.Send(var _, RaftMessage.TimeoutNow _) -> own.handingOver = true;
-        case Effect.ReadReady ready when stepped.before().role() instanceof Role.Leader -> check(stepped, own, ready);
+        case Effect.ReadReady ready when stepped.before().role() instanceof Role.Leader ->
+            ready.readIds().forEach(readId -> check(stepped, own, new Reader(stepped.peer(), readId), ready.readIndex()));
+        case Effect.Send(var follower, RaftMessage.ReadIndex answer) ->
+            check(stepped, own, new Reader(follower, answer.readId()), answer.readIndex());
         default -> { }
       }
     }
@@ -88,20 +96,18 @@ public final class ConfirmedReads implements Law {
     return leaderships.computeIfAbsent(new Term(leader, term), _ -> new Leadership());
   }
 
-  private static void check(Stepped stepped, Leadership own, Effect.ReadReady ready) {
+  private static void check(Stepped stepped, Leadership own, Reader reader, long readIndex) {
     RaftState after = stepped.after();
     Law.require(after.log().termAt(after.commitIndex()) == after.currentTerm(),
         "Confirmed reads: %s, in term %d, serves reads before an entry of its term is committed", stepped.peer(), after.currentTerm());
-    for (long readId : ready.readIds()) {
-      Asked asked = own.reads.remove(readId);
-      Law.require(asked != null && ready.readIndex() >= asked.commitIndex, "Confirmed reads: %s serves read %d, asked at %s, at %d",
-          stepped.peer(), readId, asked, ready.readIndex());
-      boolean leased = stepped.input() instanceof Input.Read(var id, var mode)
-          && id == readId && mode == Input.ReadMode.LEASE && holdsLease(stepped, own);
-      Law.require(leased || isConfirmed(stepped, own, round -> round > asked.round),
-          "Confirmed reads: %s, in term %d, serves read %d, but no majority has confirmed that it still leads", stepped.peer(), after.currentTerm(),
-          readId);
-    }
+    // The network may repeat a follower's question, which is then answered twice.
+    Asked asked = reader.replica().equals(stepped.peer()) ? own.reads.remove(reader) : own.reads.get(reader);
+    Law.require(asked != null, "Confirmed reads: %s serves %s, which does not wait in term %d", stepped.peer(), reader, after.currentTerm());
+    Law.require(readIndex >= asked.commitIndex, "Confirmed reads: %s serves %s, asked at %s, at %d", stepped.peer(), reader, asked, readIndex);
+    boolean leased = stepped.input().equals(new Input.Read(reader.readId(), Input.ReadMode.LEASE)) && holdsLease(stepped, own);
+    Law.require(leased || isConfirmed(stepped, own, reader, asked),
+        "Confirmed reads: %s, in term %d, serves read %d, but no majority has confirmed that it still leads", stepped.peer(), after.currentTerm(),
+        reader.readId());
   }
 
   private static boolean holdsLease(Stepped stepped, Leadership own) {
@@ -132,14 +138,10 @@ public final class ConfirmedReads implements Law {
     }
   }
 
-  private static boolean isConfirmed(Stepped stepped, Leadership own, LongPredicate counts) {
+  private static boolean isConfirmed(Stepped stepped, Leadership own, Reader reader, Asked asked) {
+    Predicate<PeerId> confirms = voter ->
+        voter.equals(stepped.peer()) || voter.equals(reader.replica()) || own.answered.getOrDefault(voter, 0L) > asked.round;
     // The same answer may have committed a membership change.
-    return isConfirmed(stepped, own, stepped.before().log().membership(), counts)
-        || isConfirmed(stepped, own, stepped.after().log().membership(), counts);
-  }
-
-  private static boolean isConfirmed(Stepped stepped, Leadership own, Membership membership, LongPredicate counts) {
-    return stepped.isQuorum(membership, voter -> voter.equals(stepped.peer())
-        || (own.answered.containsKey(voter) && counts.test(own.answered.get(voter))));
+    return stepped.isQuorum(stepped.before().membership(), confirms) || stepped.isQuorum(stepped.after().membership(), confirms);
   }
 }

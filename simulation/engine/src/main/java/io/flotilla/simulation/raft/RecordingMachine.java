@@ -32,7 +32,12 @@ public final class RecordingMachine implements StateMachine {
 
   @Override
   public Optional<byte[]> query(byte[] query) {
-    return Optional.of(answer(index));
+    return query.length == Long.BYTES && index <= indexIn(query) ? Optional.empty() : Optional.of(answer(index));
+  }
+
+  /** A query that has no answer until a command after this index is applied. */
+  public static byte[] queryAfter(long index) {
+    return answer(index);
   }
 
   private static byte[] answer(long index) {

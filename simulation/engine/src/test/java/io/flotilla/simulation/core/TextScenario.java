@@ -36,6 +36,7 @@ import java.util.stream.LongStream;
  * pass 150                                    lets 150 ms pass
  * heartbeat n1                                short for timeout n1 HEARTBEAT
  * propose n1 x=1   read n1   lease n1         sends a client's request
+ * local n2                                    sends a read that a follower may serve
  * change n1 n1,n2,n4 [learners=n3]            requests a membership change
  * transfer n1 n2                              requests a leadership transfer
  * cut n1   cut n1>n2   heal                   cuts links, and repairs all links
@@ -86,6 +87,7 @@ final class TextScenario {
       case "propose" -> cluster.propose(peer(words, 1),
           words.subList(2, words.size()).stream().map(value -> value.getBytes(StandardCharsets.UTF_8)).toList());
       case "read" -> cluster.read(peer(words, 1), Input.ReadMode.READ_INDEX);
+      case "local" -> cluster.read(peer(words, 1), Input.ReadMode.READ_INDEX_ANYWHERE);
       case "lease" -> cluster.read(peer(words, 1), Input.ReadMode.LEASE);
       case "change" -> cluster.changeMembership(peer(words, 1), named(words.get(2)), named(option(words, "learners")));
       case "transfer" -> cluster.transferLeadership(peer(words, 1), peer(words, 2));

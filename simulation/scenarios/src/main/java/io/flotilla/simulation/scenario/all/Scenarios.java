@@ -51,6 +51,8 @@ import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.WitnessScenarios;
+import io.flotilla.simulation.scenario.reads.LocalReplicaScenarios;
+import io.flotilla.simulation.scenario.reads.ReadIndexScenarios;
 import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
 import io.flotilla.simulation.scenario.records.SpillScenarios;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
@@ -74,6 +76,7 @@ public final class Scenarios {
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(), RecoveryScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
+      ReadIndexScenarios.all(), LocalReplicaScenarios.all(),
       ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),

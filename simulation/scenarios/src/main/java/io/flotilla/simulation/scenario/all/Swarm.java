@@ -16,6 +16,7 @@ import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.etcd.EtcdScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
+import io.flotilla.simulation.scenario.reads.ReadSwarm;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
 import io.flotilla.simulation.scenario.restore.RestoreSwarm;
 import io.flotilla.simulation.scenario.table.TableScenarios;
@@ -66,7 +67,8 @@ public final class Swarm {
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(),
-        FileScenarios.versionSwarm(), RestoreSwarm.scenario(), new Scenario("SWARM23", "RaftWithSickNodes", Swarm::playSickNodes));
+        FileScenarios.versionSwarm(), RestoreSwarm.scenario(), new Scenario("SWARM23", "RaftWithSickNodes", Swarm::playSickNodes),
+        new Scenario("SWARM24", "FollowerReads", Swarm::playFollowerReads));
   }
 
   /** A Raft group with clients that propose and read. */
@@ -122,6 +124,13 @@ public final class Swarm {
     expectRecovery(simulation);
   }
 
+  private static void playFollowerReads(World world) {
+    RandomGenerator random = world.newRandom();
+    Simulation simulation = group(world, random).followerReads();
+    ReadSwarm.play(simulation, random);
+    expectRecovery(simulation);
+  }
+
   private static void expectRecovery(Simulation simulation) {
     simulation.heal();
     simulation.runUntil(Simulation::converged, RECOVERY);
@@ -132,9 +141,12 @@ public final class Swarm {
     return group.pulses().config("flotilla.raft.stall-timeout = 1 s");
   }
 
-  /** With every fifth seed, the group rests, and its disks hang. */
+  /** With every fifth seed, the group rests, and its disks hang. With every fourth, its followers serve reads. */
   private static Simulation group(World world, RandomGenerator random) {
     Simulation group = world.seed() % 5 == 3 ? withPulses(Simulation.in(world)) : Simulation.in(world);
+    if (world.seed() % 4 == 0) {
+      group.followerReads();
+    }
     return group.peers(1 + random.nextInt(LARGEST_GROUP)).spares(random.nextInt(3))
         .config("flotilla.raft.snapshot-after-entries = " + (1 + random.nextInt(60)))
         .config("flotilla.raft.log-cache-size = " + (random.nextBoolean() ? 0 : random.nextInt(5_000)))

@@ -15,10 +15,12 @@ import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.kv.KvCalls;
 import io.flotilla.simulation.linearizability.Call;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -53,6 +56,9 @@ import java.util.stream.Stream;
  */
 public final class ShardStory {
   public static final Duration LIMIT = Duration.ofSeconds(60);
+  /** Events of a run with readers on all nodes. */
+  public static final String MOVING = "shards are moving";
+  public static final String NOT_MOVING = "no shard is moving";
   /** The course's scenarios wait this long for calls that cannot succeed. */
   static final Duration SOON = Duration.ofSeconds(2);
 
@@ -73,6 +79,7 @@ public final class ShardStory {
   private int busy;
   private boolean isEnding;
   private boolean isPlanned;
+  private boolean wasMoving;
   private List<String> wanted = List.of(ShardMap.FIRST_GROUP);
 
   /**
@@ -127,9 +134,13 @@ public final class ShardStory {
 
   /** Creates a cluster in which all groups share three nodes. Only the scenario moves shards. */
   static ShardStory onSharedNodes(World world, int groups, int shards) {
-    ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, 1, groups).config("flotilla.cluster.balance = off");
+    return onSharedNodes(world, REPLICAS, groups, shards);
+  }
+
+  static ShardStory onSharedNodes(World world, int nodes, int groups, int shards) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, nodes, 1, groups).config("flotilla.cluster.balance = off");
     world.nodes().forEach(Node::start);
-    return new ShardStory(world, cluster, "n" + (REPLICAS + 1), shards, 2);
+    return new ShardStory(world, cluster, "n" + (nodes + 1), shards, 2);
   }
 
   private void placeGroups(int groups) {
@@ -424,6 +435,28 @@ public final class ShardStory {
     }
   }
 
+  /** Starts a reader on each data node. The other clients use a node without replicas, so no follower serves them. */
+  void readOnAllNodesUntilEnd() {
+    RandomGenerator random = world.newRandom();
+    world.nodes().stream().filter(node -> !node.id().equals(door) && !PeerId.isWitness(node.id())).forEach(node -> go(() -> {
+      Client client = newClient();
+      while (!isEnding) {
+        announceMoves();
+        if (node.isUp()) {
+          client.tryToRead(node, key(random.nextInt(shards * keysPerShard)));
+        }
+        pause(random, 40);
+      }
+    }));
+  }
+
+  private void announceMoves() {
+    if (wasMoving != isMoving()) {
+      wasMoving = !wasMoving;
+      world.event("%s", wasMoving ? MOVING : NOT_MOVING);
+    }
+  }
+
   /** Starts clients that replace the value of one key until the end, each at the version that it has read. */
   void replaceUntilEnd(int count, String key) {
     RandomGenerator random = world.newRandom();
@@ -452,6 +485,19 @@ public final class ShardStory {
   final class Client {
     private final int number = clients++;
     private long sequence;
+
+    /** Reads once through a node that may fail. A read without an answer has no effect, so the history omits it. */
+    private void tryToRead(Node node, String key) {
+      int incarnation = node.incarnation();
+      long invoked = ++moment;
+      CompletableFuture<KvReply> reply = cluster.client(node.id()).get(key).toCompletableFuture();
+      while (!reply.isDone() && node.isUp() && node.incarnation() == incarnation) {
+        advance(2);
+      }
+      if (reply.getNow(null) instanceof KvReply.Found || reply.getNow(null) instanceof KvReply.NotFound) {
+        history.add(new Operation(number, key, new Call.Get(), KvCalls.outcome(reply.join()), invoked, ++moment));
+      }
+    }
 
     Outcome call(String key, Call call) {
       SessionStamp stamp = new SessionStamp(new UUID(7, number), sequence++);

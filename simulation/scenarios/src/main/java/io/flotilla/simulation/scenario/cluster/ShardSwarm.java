@@ -36,21 +36,27 @@ public final class ShardSwarm {
   public static void play(World world) {
     RandomGenerator random = world.newRandom();
     int groups = 2 + random.nextInt(3);
-    ShardStory story = ShardStory.onSharedNodes(world, groups, 1 + random.nextInt(MAX_SHARDS));
+    int nodes = world.seed() % 4 == 0 ? 5 : NODES;
+    ShardStory story = ShardStory.onSharedNodes(world, nodes, groups, 1 + random.nextInt(MAX_SHARDS));
     story.useKeysUntilEnd(1 + random.nextInt(MAX_CLIENTS), 60);
-    new ShardSwarm(story, random, groups).disturb();
+    story.readOnAllNodesUntilEnd();
+    new ShardSwarm(story, random, groups).disturb(nodes);
     story.readAll();
     story.end();
   }
 
   /** Changes shards and stops nodes for a while. The last fault may last for {@link #LONGEST_FAULT} after this method returns. */
   public void disturb() {
+    disturb(NODES);
+  }
+
+  private void disturb(int nodes) {
     world.network().setConditions(Faults.swarm(random.nextLong()).links());
     int faultsIn10 = random.nextInt(6);
     long untilNanos = world.nowNanos() + CHAOS.toNanos();
     while (world.nowNanos() < untilNanos) {
       if (random.nextInt(10) < faultsIn10) {
-        fail(world.node(world.idOf(1 + random.nextInt(NODES))), random);
+        fail(world.node(world.idOf(1 + random.nextInt(nodes))), random);
       } else {
         changeShards();
         repeatOldCommand();
