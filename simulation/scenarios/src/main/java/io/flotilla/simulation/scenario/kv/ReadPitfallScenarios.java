@@ -122,7 +122,8 @@ public final class ReadPitfallScenarios {
   private static void readsWhileTheGroupShrinks(Simulation simulation, RaftProbes raft) {
     PeerId leader = raft.findLeader();
     CompletionStage<?> _ = simulation.client().changeMembership(leader, List.of(leader), List.of());
-    for (int i = 0; i < READS; i++) {
+    // A read after the change would start another round, and so complete the earlier ones.
+    for (int i = 0; i < READS && !raft.isIn(leader, Membership.ofVoters(List.of(leader))); i++) {
       CompletionStage<Reply> _ = simulation.client().read(leader);
       simulation.advance(ONE_BY_ONE);
     }

@@ -44,6 +44,7 @@ public final class LocalReplicaScenarios {
   private static void floorAtFollower(ReadStory story) {
     story.withholdEntries(story.follower);
     story.write(story.follower);
+    story.expectAnswer(story.follower, Kind.STALE_QUERY, 0);
     story.expectAnswer(story.follower, Kind.UNCONFIRMED_QUERY, ELECTION_TIMEOUT_MILLIS);
   }
 

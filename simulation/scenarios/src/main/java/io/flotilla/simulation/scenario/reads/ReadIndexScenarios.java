@@ -31,7 +31,8 @@ public final class ReadIndexScenarios {
         ReadStory.of("FR7", "ReadIndexOvertakesItsEntry", 3, ReadIndexScenarios::overtakesEntry),
         ReadStory.of("FR8", "ReadIndexMeetsAConflict", 3, ReadIndexScenarios::meetsConflict),
         ReadStory.of("FR9", "NoticesOnlyForWatchers", 3, ReadIndexScenarios::notices),
-        ReadStory.of("FR10", "ReadBesideOtherReaders", 3, ReadIndexScenarios::besideOthers));
+        ReadStory.of("FR10", "ReadBesideOtherReaders", 3, ReadIndexScenarios::besideOthers),
+        ReadStory.of("FR20", "RestingLeaderLosesARound", 5, ReadIndexScenarios::lostRound));
   }
 
   private static void oneRoundTrip(ReadStory story) {
@@ -53,6 +54,14 @@ public final class ReadIndexScenarios {
     story.group.await(story.group.client().submit(story.awaitSuccessor(), new byte[1]));
     Reply reply = story.group.await(story.group.client().localRead(story.follower));
     require(reply instanceof Reply.NotLeader, LAW, "a minority answers a read with %s", reply);
+  }
+
+  private static void lostRound(ReadStory story) {
+    story.withhold(story.leader, RaftMessage.AppendAccepted.class::isInstance);
+    CompletableFuture<Reply> read = story.beginRead(story.follower);
+    story.advance(ROUND_TRIP_MILLIS);
+    story.release(story.leader, List.of());
+    story.expectAnswer(read, ReadStory.ELECTION_TIMEOUT_MILLIS);
   }
 
   private static void beforeFirstCommit(ReadStory story) {

@@ -34,6 +34,7 @@ final class ReadStory {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Delay ONE_WAY = Delay.millis(ROUND_TRIP_MILLIS / 2, ROUND_TRIP_MILLIS / 2);
+  private static final LinkConditions ZONES = new LinkConditions(ONE_WAY, ONE_WAY, 0, 0, 0, 0);
 
   final Simulation group;
   final Routers routers;
@@ -43,7 +44,7 @@ final class ReadStory {
   final PeerId other;
 
   private ReadStory(World world, int voters) {
-    group = Simulation.in(world).peers(voters).pulses().network(new LinkConditions(ONE_WAY, ONE_WAY, 0, 0, 0, 0));
+    group = Simulation.in(world).peers(voters).pulses().network(ZONES);
     routers = Routers.start(group);
     settle();
     group.peers().forEach(this::write);
@@ -152,6 +153,7 @@ final class ReadStory {
   void heal() {
     group.peers().forEach(peer -> release(peer, List.of()));
     group.heal();
+    group.network(ZONES);
     settle();
   }
 }
