@@ -124,9 +124,10 @@ public final class ReadPitfallScenarios {
     CompletionStage<?> _ = simulation.client().changeMembership(leader, List.of(leader), List.of());
     // A read after the change would start another round, and so complete the earlier ones.
     for (int i = 0; i < READS && !raft.isIn(leader, Membership.ofVoters(List.of(leader))); i++) {
-      CompletionStage<Reply> _ = simulation.client().read(leader);
+      CompletionStage<Reply> _ = simulation.client().localRead(leader);
       simulation.advance(ONE_BY_ONE);
     }
+    simulation.disconnect(leader);
     simulation.runUntil(Simulation::converged, LIMIT);
     simulation.expectService(LIMIT);
   }
