@@ -168,7 +168,7 @@ final class Delivery {
   private CompletionStage<Optional<Entry>> previousOf(Entry entry) {
     return context.pages.previous(call, entry).thenApply(before -> before.entries().stream().findFirst())
         .exceptionallyCompose(failure -> EtcdError.in(failure).equals(Optional.of(EtcdError.COMPACTED))
-            ? context.pages.stateForWatcher().thenApply(state -> {
+            ? context.pages.latestState().thenApply(state -> {
               EtcdError.COMPACTED.unless(state.floor() == entry.modRevision());
               return Optional.empty();
             })

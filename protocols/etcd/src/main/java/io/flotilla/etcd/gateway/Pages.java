@@ -31,11 +31,8 @@ import java.util.function.Supplier;
 
 /** Reads pages for calls, within the memory for answers. */
 final class Pages {
-  /**
-   * A page at a position is the same at any leader, old or new. So it needs no round of messages, and depends on no
-   * clock.
-   */
-  private static final Kind AT_POSITION = Kind.LEASE_QUERY;
+  /** A page at a position is the same at each replica that has reached it. So it needs no message. */
+  private static final Kind AT_POSITION = Kind.UNCONFIRMED_QUERY;
   private static final Duration SWEEP_POLL = Duration.ofMillis(50);
 
   private final EtcdGroup group;
@@ -114,12 +111,25 @@ final class Pages {
     return leadership.isLost() ? Kind.STALE_QUERY : AT_POSITION;
   }
 
-  /** The state from which a new watcher starts. It is linearizable, unless the node has lost the leader. */
-  CompletionStage<State> stateForWatcher() {
+  /** The state from which a new watcher starts. The local replica decides only if it has the start revision. */
+  CompletionStage<State> stateForWatcher(long startRevision) {
+    if (startRevision <= 0) {
+      return latestState();
+    }
+    return stateOrStale(Kind.UNCONFIRMED_QUERY).thenCompose(local ->
+        local.floor() <= startRevision && startRevision <= local.revision() ? completedFuture(local) : latestState());
+  }
+
+  /** It is linearizable, unless the node has lost the leader. */
+  CompletionStage<State> latestState() {
+    return stateOrStale(Kind.QUERY);
+  }
+
+  private CompletionStage<State> stateOrStale(Kind kind) {
     if (leadership.isLost()) {
       return state(Kind.STALE_QUERY);
     }
-    return state(Kind.QUERY).exceptionallyCompose(failure -> leadership.isLost() ? state(Kind.STALE_QUERY) : failedFuture(failure));
+    return state(kind).exceptionallyCompose(failure -> leadership.isLost() ? state(Kind.STALE_QUERY) : failedFuture(failure));
   }
 
   /** Waits for the next page of the log. Without a leader, it first takes what a replica already has. */

@@ -81,7 +81,7 @@ final class WatchStream {
   CompletionStage<Void> onRequest(WatchRequest request) {
     if (request.createRequest().isPresent()) {
       // A watch "from now" must have every write that is acknowledged after it, and none from before its request.
-      CompletionStage<State> state = context.pages.stateForWatcher();
+      CompletionStage<State> state = context.pages.stateForWatcher(request.createRequest().get().startRevision());
       requests = requests.thenCompose(_ -> state).thenAccept(now -> create(request.createRequest().get(), now));
     } else if (request.cancelRequest().isPresent()) {
       requests = requests.thenRun(() -> cancel(request.cancelRequest().get().watchId()));

@@ -186,7 +186,8 @@ final class WatchClient {
 
   private void onCreated(long id, Watched watched, long revision) {
     boolean mayBeStale = watched.wasSentWithoutLeader || story.hasLackedLeader(node, watched.sentNanos);
-    world.check(revision >= watched.sentRevision || mayBeStale, KvClient.LINEARIZABILITY,
+    boolean namesKnownRevision = watched.nextRevision > 0 && watched.nextRevision <= revision;
+    world.check(revision >= watched.sentRevision || mayBeStale || namesKnownRevision, KvClient.LINEARIZABILITY,
         "a watch after revision %d is created at %d", watched.sentRevision, revision);
     byId.put(id, watched);
     watched.nextRevision = watched.nextRevision == 0 ? revision + 1 : watched.nextRevision;
