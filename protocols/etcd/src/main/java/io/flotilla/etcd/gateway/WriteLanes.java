@@ -20,14 +20,23 @@ import java.util.random.RandomGenerator;
 /**
  * Sends waiting writes together, each at most once. A lane is a session of the group with one batch in progress. The
  * router repeats that batch through an election, and the session recognises the copies.
+ *
+ * <p>The bytes in flight are bounded. Only a few small batches are in flight, so that small writes gather into large ones.
  */
 final class WriteLanes {
-  private static final int LANES = 4;
+  /** The group remembers each session that has been used, so their number is bounded too. */
+  private static final int LANES = 32;
+  /** Three gateways together stay below a leader's default {@code max-in-flight-size}. */
+  private static final int MAX_BYTES_IN_FLIGHT = 4 << 20;
+  /** What a heavy write counts. Otherwise many of them could delay the other nodes' renewals. */
+  private static final int HEAVY_BYTES = MAX_BYTES_IN_FLIGHT / 4;
+  private static final int MAX_SMALL_BATCHES = 4;
   private static final int MAX_BATCH_WRITES = 256;
   private static final int MAX_BATCH_BYTES = 120 * 1024;
+  private static final int SMALL_BATCH_BYTES = MAX_BATCH_BYTES / 2;
   private static final Duration OVERLOAD_PAUSE = Duration.ofMillis(10);
 
-  private record Waiting(Write write, BooleanSupplier isWanted, long deadlineNanos, CompletableFuture<Outcome> outcome) {}
+  private record Waiting(Write write, long bytes, BooleanSupplier isWanted, long deadlineNanos, CompletableFuture<Outcome> outcome) {}
 
   private record Lane(long session, long sequence) {}
 
@@ -37,6 +46,9 @@ final class WriteLanes {
   private final Deque<Lane> idle = new ArrayDeque<>();
   /** Needs no limit: each entry belongs to a request, whose memory the port has counted. */
   private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long waitingBytes;
+  private long bytesInFlight;
+  private int smallBatches;
   private boolean isFlushDue;
 
   WriteLanes(EtcdGroup group, Self self, RandomGenerator random, boolean addsData) {
@@ -47,8 +59,10 @@ final class WriteLanes {
   }
 
   CompletionStage<Outcome> submit(Write write, BooleanSupplier isWanted) {
-    Waiting entry = new Waiting(write, isWanted, self.nanos() + group.limit().toNanos(), new CompletableFuture<>());
+    long bytes = Math.max(write.sizeBytes(), write.isHeavy() ? HEAVY_BYTES : 0);
+    Waiting entry = new Waiting(write, bytes, isWanted, self.nanos() + group.limit().toNanos(), new CompletableFuture<>());
     waiting.add(entry);
+    waitingBytes += bytes;
     self.events.proposed();
     flushSoon();
     return entry.outcome().thenApply(EtcdGroup::unlessRefused);
@@ -56,7 +70,7 @@ final class WriteLanes {
 
   /** The requests that are already in the actor's mailbox join the batch. */
   private void flushSoon() {
-    if (!isFlushDue && !waiting.isEmpty() && !idle.isEmpty()) {
+    if (!isFlushDue && maySend()) {
       isFlushDue = true;
       self.tell(new FlushWrites(this));
     }
@@ -64,24 +78,45 @@ final class WriteLanes {
 
   void flush() {
     isFlushDue = false;
-    while (!idle.isEmpty() && !waiting.isEmpty()) {
+    while (maySend()) {
       List<Waiting> batch = takeBatch();
       if (!batch.isEmpty()) {
+        countInFlight(batch, 1);
         send(idle.pop(), batch);
       }
     }
+  }
+
+  private boolean maySend() {
+    boolean hasRoom = !idle.isEmpty() && bytesInFlight < MAX_BYTES_IN_FLIGHT;
+    boolean isWorthALane = smallBatches < MAX_SMALL_BATCHES || !isSmall(waiting.size(), waitingBytes);
+    return !waiting.isEmpty() && hasRoom && isWorthALane;
+  }
+
+  private static boolean isSmall(int writes, long bytes) {
+    return writes < MAX_BATCH_WRITES && bytes < SMALL_BATCH_BYTES;
+  }
+
+  /** {@code sign} is 1 when the batch leaves, and -1 when it ends. */
+  private void countInFlight(List<Waiting> batch, int sign) {
+    long bytes = 0;
+    for (Waiting entry : batch) {
+      bytes += entry.bytes();
+    }
+    bytesInFlight += sign * bytes;
+    smallBatches += isSmall(batch.size(), bytes) ? sign : 0;
   }
 
   private List<Waiting> takeBatch() {
     List<Waiting> batch = new ArrayList<>();
     long bytes = 0;
     while (!waiting.isEmpty() && batch.size() < MAX_BATCH_WRITES) {
-      Write write = waiting.getFirst().write();
-      bytes += write.isHeavy() ? MAX_BATCH_BYTES : write.sizeBytes();
+      bytes += waiting.getFirst().bytes();
       if (bytes > MAX_BATCH_BYTES && !batch.isEmpty()) {
         break;
       }
       Waiting next = waiting.removeFirst();
+      waitingBytes -= next.bytes();
       if (next.isWanted().getAsBoolean() && self.nanos() - next.deadlineNanos() < 0) {
         batch.add(next);
       } else {
@@ -106,6 +141,7 @@ final class WriteLanes {
         return;
       }
       self.events.proposalsEnded(batch.size(), failure != null);
+      countInFlight(batch, -1);
       idle.push(new Lane(lane.session(), lane.sequence() + 1));
       flushSoon();
       for (int i = 0; i < batch.size(); i++) {

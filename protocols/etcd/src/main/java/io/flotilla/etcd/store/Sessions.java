@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Applies each batch at most once. A session remembers only the reply to its latest batch. */
 final class Sessions {
-  /** A gateway has a few, so these are enough for hundreds of nodes and their restarts. */
+  /** A gateway uses a few, and at most 64 under large writes. So these are enough for many nodes and their restarts. */
   private static final int MAX_SESSIONS = 4096;
   private static final long IDLE_MILLIS = Duration.ofHours(1).toMillis();
   private static final int SESSION_BYTES = 128;
