@@ -9,11 +9,9 @@ import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
 import io.flotilla.etcd.store.EtcdReply;
 import io.flotilla.etcd.store.EtcdReply.Changes;
 import io.flotilla.etcd.store.EtcdReply.Swept;
+import io.flotilla.etcd.store.KeyValues;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.EtcdError;
-import io.flotilla.etcd.wire.Protobuf;
-import io.flotilla.etcd.wire.WatchMessages.Event;
-import io.flotilla.etcd.wire.WatchMessages.EventType;
 import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,11 +174,6 @@ final class Delivery {
   }
 
   private static byte[] eventsOf(List<Change> changes) {
-    return Protobuf.encodeField(WatchResponse.EVENTS, changes.stream().map(Delivery::eventOf).toList());
-  }
-
-  private static Event eventOf(Change change) {
-    return new Event(change.entry().exists() ? EventType.PUT : EventType.DELETE, Optional.of(KeyValues.of(change.entry())),
-        change.previous().map(KeyValues::of));
+    return KeyValues.encodeEvents(WatchResponse.EVENTS, changes);
   }
 }

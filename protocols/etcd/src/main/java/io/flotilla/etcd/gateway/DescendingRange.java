@@ -6,6 +6,7 @@ import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.EtcdQuery.Scan;
 import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.KeyValues;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.KvMessages.RangeResponse;
 import java.util.ArrayDeque;
@@ -89,10 +90,7 @@ final class DescendingRange {
   }
 
   private Slice sliceOf(KeySpan span, List<Entry> entries) {
-    long answerBytes = 0;
-    for (Entry entry : entries) {
-      answerBytes += KeyValues.sizeOf(RangeResponse.KVS, entry, scan.withValues());
-    }
+    long answerBytes = KeyValues.sizeOf(RangeResponse.KVS, entries, scan.withValues());
     entriesOfSlices += entries.size();
     call.hold(span.sizeBytes());
     SortedRange.throwUnlessWithinMemory(context, call);

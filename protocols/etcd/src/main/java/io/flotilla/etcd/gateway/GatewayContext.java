@@ -50,7 +50,7 @@ final class GatewayContext {
     this.self = self;
     replicas = new Replicas(node);
     pacer = new Pacer(self::pause);
-    pages = new Pages(group, leadership, self, pacer);
+    pages = new Pages(group, leadership, self, pacer, node::folderLevel);
     feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);

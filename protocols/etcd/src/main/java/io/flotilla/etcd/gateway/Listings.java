@@ -7,6 +7,7 @@ import io.flotilla.etcd.store.EtcdQuery.Moment;
 import io.flotilla.etcd.store.EtcdQuery.Scan;
 import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.KeyValues;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeResponse;

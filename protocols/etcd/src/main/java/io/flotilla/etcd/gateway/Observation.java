@@ -12,6 +12,7 @@ import io.flotilla.etcd.store.EtcdQuery.Wanted;
 import io.flotilla.etcd.store.EtcdReply.Changes;
 import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.KeyValues;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.LockMessages.LeaderResponse;
@@ -112,7 +113,7 @@ final class Observation {
   }
 
   private Body responseOf(Scanned found) {
-    return Body.of(new LeaderResponse(context.header(found.at().revision() - 1),
-        Optional.of(KeyValues.of(found.entries().getFirst()))));
+    return Body.of(new LeaderResponse(context.header(found.at().revision() - 1), Optional.empty()))
+        .plus(Body.of(KeyValues.encode(LeaderResponse.KV, found.entries())));
   }
 }

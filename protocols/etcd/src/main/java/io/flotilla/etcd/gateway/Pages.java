@@ -8,10 +8,12 @@ import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.EtcdQuery;
 import io.flotilla.etcd.store.EtcdQuery.AtPosition;
 import io.flotilla.etcd.store.EtcdQuery.AtRevision;
+import io.flotilla.etcd.store.EtcdQuery.EncodedScan;
 import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
 import io.flotilla.etcd.store.EtcdQuery.Scan;
 import io.flotilla.etcd.store.EtcdReply;
 import io.flotilla.etcd.store.EtcdReply.Changes;
+import io.flotilla.etcd.store.EtcdReply.Encoded;
 import io.flotilla.etcd.store.EtcdReply.KeyPage;
 import io.flotilla.etcd.store.EtcdReply.LeasePage;
 import io.flotilla.etcd.store.EtcdReply.Scanned;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Reads pages for calls, within the memory for answers. */
@@ -39,14 +42,17 @@ final class Pages {
   private final Leadership leadership;
   private final Self self;
   private final Pacer pacer;
+  private final IntSupplier level;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, List<CompletableFuture<EtcdReply>>> shared = new HashMap<>();
 
-  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer) {
+  /** {@code level} is one that all nodes understand. */
+  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, IntSupplier level) {
     this.group = group;
     this.leadership = leadership;
     this.self = self;
     this.pacer = pacer;
+    this.level = level;
   }
 
   /** A linearizable query with a small reply. */
@@ -79,6 +85,14 @@ final class Pages {
   CompletionStage<Scanned> survey(Call call, Scan scan, boolean maybeStale) {
     call.requireOpen();
     return ask(scan, kindOf(scan, maybeStale)).thenApply(Scanned.class::cast);
+  }
+
+  /** Like {@link #scan}. A page that is only measured needs no room. */
+  CompletionStage<Encoded> encoded(Call call, EncodedScan query, boolean maybeStale) {
+    Kind kind = kindOf(query.scan(), maybeStale);
+    return withinMemory(call, () -> level.getAsInt() >= EncodedScan.LEVEL
+        ? ask(query, kind)
+        : ask(query.plain(), kind).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
   }
 
   private static Kind kindOf(Scan scan, boolean maybeStale) {
@@ -176,6 +190,7 @@ final class Pages {
   private static long sizeOf(EtcdReply page) {
     return switch (page) {
       case Scanned scanned -> SortedRange.sizeOf(scanned.entries());
+      case Encoded encoded -> encoded.bytes().length;
       case Changes changes ->
           changes.changes().stream()
               .mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();

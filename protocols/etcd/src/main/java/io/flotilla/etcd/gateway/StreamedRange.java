@@ -3,9 +3,10 @@ package io.flotilla.etcd.gateway;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.etcd.store.EtcdQuery.AtRevision;
+import io.flotilla.etcd.store.EtcdQuery.EncodedScan;
 import io.flotilla.etcd.store.EtcdQuery.Filter;
 import io.flotilla.etcd.store.EtcdQuery.Scan;
-import io.flotilla.etcd.store.EtcdReply.Scanned;
+import io.flotilla.etcd.store.EtcdReply.Encoded;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
 import java.util.OptionalLong;
@@ -52,9 +53,9 @@ final class StreamedRange {
   }
 
   CompletionStage<Listing> list() {
-    return pages.scan(call, scan, maybeStale).thenCompose(first -> {
+    return read(scan).thenCompose(first -> {
       boolean isKept = call.heldBytes() < KEPT_BYTES;
-      Body kept = isKept ? Body.of(KeyValues.encode(field, first.entries())) : Body.EMPTY;
+      Body kept = isKept ? Body.of(first.bytes()) : Body.EMPTY;
       call.hold(kept.readyBytes());
       long revision = first.revision();
       Position at = first.at();
@@ -62,23 +63,22 @@ final class StreamedRange {
     });
   }
 
-  private CompletionStage<Void> survey(Scanned page, boolean isKept) {
+  private CompletionStage<Void> survey(Encoded page, boolean isKept) {
     keys += page.keys();
     matching += page.matching();
-    taken += page.entries().size();
-    untaken = page.entries().isEmpty() ? untaken : untaken.after(page.entries().getLast().key());
+    taken += page.entries();
+    untaken = page.lastKey().map(untaken::after).orElse(untaken);
     if (isKept) {
       unsent = untaken;
     } else {
-      unsentEntries += page.entries().size();
-      unsentBytes += page.entries().stream().mapToLong(entry -> KeyValues.sizeOf(field, entry, scan.withValues())).sum();
+      unsentEntries += page.entries();
+      unsentBytes += page.sizeBytes();
     }
     if (page.next().isEmpty() || (taken == scan.limit() && knownCount.isPresent())) {
       return completedFuture(null);
     }
-    Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken)
-        .withValues(false);
-    return pages.survey(call, rest, maybeStale).thenCompose(next -> survey(next, false));
+    Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken);
+    return pages.encoded(call, new EncodedScan(rest, field, true), maybeStale).thenCompose(next -> survey(next, false));
   }
 
   private Listing listingOf(long revision, Position at, Body kept) {
@@ -94,10 +94,14 @@ final class StreamedRange {
     if (unsentEntries == 0) {
       throw new IllegalStateException("the pages of a range are smaller than their index has said");
     }
-    return pages.scan(call, scan.continuedIn(unsent, at).withLimit(unsentEntries).countingAll(false), maybeStale).thenApply(page -> {
-      unsentEntries = page.next().isEmpty() ? 0 : unsentEntries - page.entries().size();
+    return read(scan.continuedIn(unsent, at).withLimit(unsentEntries).countingAll(false)).thenApply(page -> {
+      unsentEntries = page.next().isEmpty() ? 0 : unsentEntries - page.entries();
       unsent = page.next().map(unsent::from).orElse(unsent);
-      return KeyValues.encode(field, page.entries());
+      return page.bytes();
     });
+  }
+
+  private CompletionStage<Encoded> read(Scan page) {
+    return pages.encoded(call, new EncodedScan(page, field, false), maybeStale);
   }
 }

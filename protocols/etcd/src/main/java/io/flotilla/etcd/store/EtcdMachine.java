@@ -157,6 +157,7 @@ public final class EtcdMachine implements StateMachine {
       case EtcdQuery.GetMembers _ -> Optional.of(new EtcdReply.Members(space.revision(), state.members()));
       case EtcdQuery _ when isClosed() -> Optional.of(CLOSED);
       case EtcdQuery.Scan scan -> ScanPage.answer(space, scan, limits);
+      case EtcdQuery.EncodedScan scan -> ScanPage.answer(space, scan.plain(), limits).map(scan::replyOf);
       case EtcdQuery.ReadChanges changes -> ChangePage.answer(space, changes, limits);
       case EtcdQuery.Evaluate(var transaction, var bounds) -> Optional.of(transaction.mayChangeKeys()
           ? new EtcdReply.Malformed("a query must not change keys") : Execution.run(transaction, space, bounds));

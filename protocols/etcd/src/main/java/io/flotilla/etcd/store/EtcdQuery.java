@@ -1,6 +1,9 @@
 package io.flotilla.etcd.store;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The queries of the group. A query that names a position has the same reply at every replica. It waits at a replica
@@ -29,6 +32,33 @@ public sealed interface EtcdQuery {
 
   /** Asks for a lease's keys from this one on. The list is empty after the last one. */
   record ListLeaseKeys(long lease, byte[] from) implements EtcdQuery {}
+
+  /**
+   * Asks for a page in the encoding of a response, so that the gateway need not decode its entries.
+   *
+   * @param field the number of the response's field for the entries
+   * @param onlyMeasures whether only the size is wanted. Then no value is read
+   */
+  @Since(EncodedScan.LEVEL)
+  record EncodedScan(Scan scan, int field, boolean onlyMeasures) implements EtcdQuery {
+    public static final int LEVEL = 5;
+
+    /** The scan whose page {@link #replyOf} needs. */
+    public Scan plain() {
+      return onlyMeasures ? scan.withValues(false) : scan;
+    }
+
+    /** A refusal stays as it is. */
+    public EtcdReply replyOf(EtcdReply toPlain) {
+      if (!(toPlain instanceof EtcdReply.Scanned page)) {
+        return toPlain;
+      }
+      List<Entry> entries = page.entries();
+      Optional<byte[]> lastKey = entries.isEmpty() ? Optional.empty() : Optional.of(entries.getLast().key());
+      return new EtcdReply.Encoded(page.revision(), page.at(), page.keys(), page.matching(), page.next(), entries.size(), lastKey,
+          KeyValues.sizeOf(field, entries, scan.withValues()), KeyValues.encode(field, onlyMeasures ? List.of() : entries));
+    }
+  }
 
   /** At which point of the history a scan reads. */
   sealed interface Moment {}

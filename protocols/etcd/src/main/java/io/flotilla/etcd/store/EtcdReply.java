@@ -1,6 +1,7 @@
 package io.flotilla.etcd.store;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 
 /** The replies to commands and queries. */
 public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply.State, EtcdReply.Members,
-    EtcdReply.Scanned,
+    EtcdReply.Scanned, EtcdReply.Encoded,
     EtcdReply.Changes, EtcdReply.Swept, EtcdReply.LeasePage, EtcdReply.KeyPage, EtcdReply.ImportRefused,
     EtcdReply.Malformed {
   RecordCodec<EtcdReply> CODEC = RecordCodec.of(EtcdReply.class);
@@ -41,6 +42,15 @@ public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply
    */
   record Scanned(long revision, Position at, List<Entry> entries, long keys, long matching, Optional<byte[]> next)
       implements EtcdReply {}
+
+  /**
+   * Like {@link Scanned}, with encoded entries.
+   *
+   * @param sizeBytes of the encoded entries, even if they were only measured
+   */
+  @Since(EtcdQuery.EncodedScan.LEVEL)
+  record Encoded(long revision, Position at, long keys, long matching, Optional<byte[]> next, int entries,
+      Optional<byte[]> lastKey, long sizeBytes, byte[] bytes) implements EtcdReply {}
 
   /**
    * A page of the log. The first change lacks its previous version if both would be too large together.

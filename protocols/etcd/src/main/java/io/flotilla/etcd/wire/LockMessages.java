@@ -26,5 +26,7 @@ public final class LockMessages {
 
   public record ObserveRequest(@Field(1) byte[] name) implements Request {}
 
-  public record LeaderResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) Optional<KeyValue> kv) {}
+  public record LeaderResponse(@Field(1) Optional<ResponseHeader> header, @Field(KV) Optional<KeyValue> kv) {
+    public static final int KV = 2;
+  }
 }
