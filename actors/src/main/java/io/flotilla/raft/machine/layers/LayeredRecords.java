@@ -108,6 +108,11 @@ public final class LayeredRecords<V> {
     return viewOf(top, database -> database.readAndCache(span.start(), span.end()));
   }
 
+  /** Reads only the top layer, for a caller that knows that older layers have nothing in its span. */
+  public RecordsView<V> readTopLayer() {
+    return new RecordsView<>(form, List.of(top), Optional.empty());
+  }
+
   /** A view of the span that later writes do not change. Takes constant time. */
   public RecordsView<V> keep(Span span) {
     return viewOf(top.copy(), database -> database.read(span.start(), span.end()));

@@ -33,6 +33,11 @@ final class ChangePage {
     return Optional.of(new EtcdReply.Changes(page.changes, next));
   }
 
+  /** The previous value of a recent change may be on disk. */
+  static boolean needsNoDisk(KeySpace space, EtcdQuery.ReadChanges query) {
+    return !query.from().isBefore(space.end()) || (!query.wanted().previous() && space.versions.isRecent(query.from()));
+  }
+
   private boolean take(Change change) {
     if (visits++ == limits.visits()) {
       return false;

@@ -222,13 +222,16 @@ public final class EtcdMachine implements StateMachine {
       return rows.isOnDisk() && sweptBytes >= SWEPT_BYTES_FOR_A_SPILL ? rows.needingSnapshot() : rows;
     }
 
-    /** True for the current version of a key that has changed since the latest spill. */
     @Override
     public boolean answersFromMemory(byte[] query) {
       try {
-        return EtcdQuery.CODEC.decode(query) instanceof EtcdQuery.Scan scan && scan.keys().isOneKey()
-            && scan.moment() instanceof EtcdQuery.AtRevision(long revision) && revision <= 0
-            && state.space().isRecent(scan.keys().start());
+        return switch (EtcdQuery.CODEC.decode(query)) {
+          case EtcdQuery.GetState _, EtcdQuery.GetMembers _ -> true;
+          case EtcdQuery.Scan scan -> ScanPage.needsNoDisk(state.space(), scan);
+          case EtcdQuery.EncodedScan encoded -> ScanPage.needsNoDisk(state.space(), encoded.scan());
+          case EtcdQuery.ReadChanges changes -> ChangePage.needsNoDisk(state.space(), changes);
+          case EtcdQuery.Evaluate _, EtcdQuery.ListLeases _, EtcdQuery.ListLeaseKeys _ -> false;
+        };
       } catch (MalformedException _) {
         return false;
       }

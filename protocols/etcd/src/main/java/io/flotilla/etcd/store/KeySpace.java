@@ -72,11 +72,6 @@ final class KeySpace {
     return versions.find(key, end);
   }
 
-  /** Whether the key's newest version and its value are in memory. */
-  boolean isRecent(byte[] key) {
-    return rows.firstKeyInTopLayer(Rows.indexBefore(key, end)) != null;
-  }
-
   /** {@code previous} is what {@link #find} returns for the key. The lease must exist, unless it is 0. */
   void put(Entry previous, byte[] value, long lease) {
     long createRevision = previous.exists() ? previous.version().createRevision() : end.revision();

@@ -35,6 +35,14 @@ final class ScanPage {
     };
   }
 
+  static boolean needsNoDisk(KeySpace space, EtcdQuery.Scan scan) {
+    Position at = switch (scan.moment()) {
+      case EtcdQuery.AtRevision(long revision) -> revision <= 0 ? space.end() : Position.after(revision);
+      case EtcdQuery.AtPosition(var position) -> position;
+    };
+    return scan.keys().isOneKey() && space.versions.findsInMemory(scan.keys().start(), at);
+  }
+
   private EtcdReply read(KeySpace space, Position at) {
     Optional<byte[]> next = versions.visit(scan.keys(), at, this::take);
     return new EtcdReply.Scanned(space.revision(), at, entries, keys, matching, next);

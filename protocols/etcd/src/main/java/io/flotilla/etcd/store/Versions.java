@@ -8,6 +8,8 @@ import io.flotilla.raft.machine.layers.MergedScan;
 import io.flotilla.raft.machine.layers.RecordsView;
 import io.flotilla.raft.machine.layers.Span;
 import java.io.IOError;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -18,6 +20,8 @@ import java.util.function.Predicate;
 final class Versions {
   private static final RecordCodec<Version> VERSION = RecordCodec.of(Version.class);
   private static final RecordCodec<Logged> LOGGED = RecordCodec.of(Logged.class);
+  /** They cost about as much as a few seeks. */
+  private static final int KEYS_LEARNED_PER_MISS = 16;
 
   /** A row of the log. */
   record Logged(byte[] key, Version version, Optional<Replaced> replaced) {}
@@ -25,6 +29,7 @@ final class Versions {
   record Replaced(Position position, Version version) {}
 
   private final LayeredRecords<byte[]> rows;
+  private final KeyFilter filter = new KeyFilter(KeyFilter.USUAL_CAPACITY);
 
   Versions(LayeredRecords<byte[]> rows) {
     this.rows = rows;
@@ -39,6 +44,28 @@ final class Versions {
     if (recent != null) {
       return new Entry(key, Rows.positionInIndex(recent), decode(VERSION, rows.get(recent)));
     }
+    if (filter.isSurelyAbsent(key)) {
+      return Entry.absent(key);
+    }
+    Entry found = seek(key, span);
+    if (!found.exists() && rows.isOnDisk()) {
+      filter.wanted().ifPresent(wanted -> extendFilter(wanted, at));
+    }
+    return found;
+  }
+
+  /** Whether {@link #find} and the value of its result need no disk. */
+  boolean findsInMemory(byte[] key, Position at) {
+    return rows.firstKeyInTopLayer(Rows.indexBefore(key, at)) != null || filter.isSurelyAbsent(key);
+  }
+
+  private void extendFilter(KeySpan wanted, Position at) {
+    List<byte[]> keys = new ArrayList<>();
+    Optional<byte[]> next = visit(wanted, at, entry -> keys.size() < KEYS_LEARNED_PER_MISS && keys.add(entry.key()));
+    filter.learn(keys, next);
+  }
+
+  private Entry seek(byte[] key, Span span) {
     try (RecordsView<byte[]> view = rows.readAndCache(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
       return scan.key() == null
@@ -99,7 +126,7 @@ final class Versions {
    */
   Position visitLog(Position from, Position to, Predicate<Change> takes) {
     Span span = new Span(Rows.log(from), Rows.log(to));
-    try (RecordsView<byte[]> view = rows.read(span)) {
+    try (RecordsView<byte[]> view = rows.isOnDisk() && isRecent(from) ? rows.readTopLayer() : rows.read(span)) {
       for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
         Position position = Rows.positionInLog(scan.key());
         Logged logged = decode(LOGGED, scan.record());
@@ -111,6 +138,19 @@ final class Versions {
       }
       return to;
     }
+  }
+
+  /**
+   * Whether there is a change at this position, and it was made after the latest spill. Then so were all later ones.
+   * Its row in the log does not prove that, because {@link #dropPrevious} rewrites old rows.
+   */
+  boolean isRecent(Position position) {
+    byte[] row = Rows.log(position);
+    return isInTopLayer(row) && isInTopLayer(Rows.index(decode(LOGGED, rows.get(row)).key(), position));
+  }
+
+  private boolean isInTopLayer(byte[] row) {
+    return rows.firstKeyInTopLayer(new Span(row, KeySpan.successorOf(row))) != null;
   }
 
   private static <T> T decode(RecordCodec<T> codec, byte[] row) {
@@ -134,6 +174,7 @@ final class Versions {
 
   /** Adds a version without a change in the log. */
   void store(Entry entry) {
+    filter.onStored(entry.key());
     rows.put(Rows.index(entry.key(), entry.position()), VERSION.encode(entry.version()));
     if (entry.value().length > 0) {
       rows.put(Rows.value(entry.position()), entry.value());

@@ -71,6 +71,51 @@ class EtcdMachineTest {
     assertThat(spilling.answersFromMemory(new byte[] {-1})).isFalse();
   }
 
+  private boolean isInMemory(EtcdQuery query) {
+    return machine.spilling().orElseThrow().answersFromMemory(EtcdQuery.CODEC.encode(query));
+  }
+
+  private static EtcdQuery get(String key) {
+    return EtcdQuery.Scan.of(KeySpan.only(key.getBytes(UTF_8)), new EtcdQuery.AtRevision(0));
+  }
+
+  private static EtcdQuery changesFrom(long revision, boolean withPrevious) {
+    return new EtcdQuery.ReadChanges(KeySpan.ALL, Position.startOf(revision), Long.MAX_VALUE,
+        new EtcdQuery.Wanted(true, true, true, withPrevious));
+  }
+
+  @Test
+  void afterAFewCreationsAMissingKeyNeedsNoDiskAndNoKeyIsLost() {
+    List<String> keys = IntStream.range(0, 100).mapToObj(number -> "key" + number).toList();
+    for (List<String> half : List.of(keys.subList(0, 50), keys.subList(50, 100))) {
+      half.forEach(key -> put(key, 1, 0));
+      var _ = machine.spilling().orElseThrow().freeze(null);
+    }
+
+    assertThat(isInMemory(get("missing"))).isTrue();
+    assertThat(keys).allMatch(key -> ((EtcdReply.Scanned) ask(get(key))).keys() == 1);
+  }
+
+  @Test
+  void changesSinceTheSpillNeedNoDiskWithoutTheirPreviousValues() {
+    put("a", 1, 0);
+    var _ = machine.spilling().orElseThrow().freeze(null);
+    put("a", 1, 0);
+
+    assertThat(List.of(changesFrom(3, false), changesFrom(4, true))).allMatch(this::isInMemory);
+    assertThat(List.of(changesFrom(2, false), changesFrom(3, true))).noneMatch(this::isInMemory);
+  }
+
+  @Test
+  void aChangeThatTheSweepHasRewrittenDoesNotHideLaterOnesOnDisk() {
+    long floor = putDeleteAndCompact(5, 500_000, () -> { });
+    put("later", 1, 0);
+    var _ = machine.spilling().orElseThrow().freeze(null);
+    apply(new EtcdCommand.Expire(100));
+
+    assertThat(((EtcdReply.Changes) ask(changesFrom(floor, true))).changes()).hasSize(4).allMatch(change -> change.previous().isEmpty());
+  }
+
   /** Returns the revision of the deletion. */
   private long putDeleteAndCompact(int level, int valueBytes, Runnable beforeDeletion) {
     machine.useLevel(level);
