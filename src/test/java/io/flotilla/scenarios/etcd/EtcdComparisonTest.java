@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.wire.Method;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends the same requests to Flotilla and to a real etcd, by gRPC and by JSON, and compares each answer and each event.
+ * Sends the same requests to a follower of Flotilla and to a real etcd, by gRPC and by JSON, and compares each answer and each event.
  * {@code -Detcd.seeds=N} plays more seeds. Flotilla's keys spill to disk again and again.
  */
 @Tag("slow")
@@ -40,14 +41,15 @@ class EtcdComparisonTest {
   private static JsonNode statusOfEmptyStore;
   private static boolean refusesNegativeStarts;
 
+  private final String follower = flotilla.nodes().follower(EtcdGroup.ID);
   @AutoClose
   private final GrpcClient theirGrpc = new GrpcClient(etcd.port);
   @AutoClose
-  private final GrpcClient ourGrpc = new GrpcClient(flotilla.port("n1"));
+  private final GrpcClient ourGrpc = new GrpcClient(flotilla.port(follower));
   @AutoClose
   private final JsonClient theirJson = new JsonClient(etcd.url());
   @AutoClose
-  private final JsonClient ourJson = new JsonClient(flotilla.url("n1"));
+  private final JsonClient ourJson = new JsonClient(flotilla.url(follower));
   private final Set<String> outcomes = new TreeSet<>();
   private long revision = 1;
   private long floor = -1;
@@ -56,7 +58,7 @@ class EtcdComparisonTest {
   @BeforeAll
   static void start() throws Exception {
     etcd = new RealEtcd(folder);
-    flotilla = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.kv.records-in-memory=64 KiB");
+    flotilla = EtcdCluster.start(folder.resolve("cluster"), 3, "flotilla.kv.records-in-memory=64 KiB");
     try (JsonClient client = new JsonClient(flotilla.url("n1"))) {
       statusOfEmptyStore = client.call(Method.STATUS, "{}");
     }

@@ -38,7 +38,7 @@ public final class RoundTrips {
 
   /** Runs the operation once. It starts at a random moment, so that a wait for a heartbeat shows. */
   public long count(String name, Supplier<? extends CompletionStage<?>> operation) {
-    world.advance(ROUND_TRIP.plusNanos(world.random().nextLong(2 * ROUND_TRIP.toNanos())));
+    world.advance(ROUND_TRIP.plusNanos(world.random().nextLong(ROUND_TRIP.toNanos())));
     long startNanos = world.nowNanos();
     CompletableFuture<Long> endNanos = operation.get().thenApply(_ -> world.nowNanos()).toCompletableFuture();
     require(world.kernel().until(endNanos::isDone, LIMIT), "Progress", "%s does not end", name);

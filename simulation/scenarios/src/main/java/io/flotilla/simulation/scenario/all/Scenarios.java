@@ -35,6 +35,7 @@ import io.flotilla.simulation.scenario.kv.SessionPitfallScenarios;
 import io.flotilla.simulation.scenario.kv.StallScenarios;
 import io.flotilla.simulation.scenario.kv.StateMachineScenarios;
 import io.flotilla.simulation.scenario.kv.StorePitfallScenarios;
+import io.flotilla.simulation.scenario.kv.StoreRoundTrips;
 import io.flotilla.simulation.scenario.mapreduce.MapReduceScenarios;
 import io.flotilla.simulation.scenario.raft.CatchUpScenarios;
 import io.flotilla.simulation.scenario.raft.DiskPitfallScenarios;
@@ -87,7 +88,7 @@ public final class Scenarios {
       WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(), RegisterScenarios.all(),
       SpillScenarios.all(), ClusterSpillScenarios.all(), ChangedValues.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
-      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
+      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario(), StoreRoundTrips.scenario()), AddScenarios.all(),
       CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all(), FileScenarios.all(), EtcdScenarios.all())
       .flatMap(List::stream).toList();
 

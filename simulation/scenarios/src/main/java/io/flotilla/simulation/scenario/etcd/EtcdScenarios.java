@@ -27,7 +27,9 @@ public final class EtcdScenarios {
         new Scenario("ET16", "DescendingRanges", KeyScenarios::descendingRanges),
         new Scenario("ET17", "LargeDeletionAtTheFloor", KeyScenarios::largeDeletionAtTheFloor),
         new Scenario("ET18", "LeaseOfAnotherUser", world -> new ForeignLeaseScenario(world).play()),
-        new Scenario("ET19", "HashOfOwnReplica", world -> new HashScenario(world).play()));
+        new Scenario("ET19", "HashOfOwnReplica", world -> new HashScenario(world).play()),
+        new Scenario("ET20", "RoundTripsOfEtcd", world -> new RoundTripScenario(world).play()),
+        new Scenario("ET21", "ClientsOfALaggingNode", WatchScenarios::laggingNode));
   }
 
   public static Scenario swarm() {

@@ -11,6 +11,8 @@ import io.flotilla.etcd.wire.WatchMessages;
 import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;
 import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
+import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
@@ -159,6 +161,30 @@ final class WatchScenarios {
     client.watch(KvClient.ALL, beforeDeletion, false);
     client.watch(KvClient.ALL, 1, false);
     client.expectAllEvents();
+  }
+
+  /** A follower gets entries late, but replies at once. Its clients must not notice that its replica is behind. */
+  static void laggingNode(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node leader = story.leader();
+    Node node = story.follower();
+    story.put(node, "a", "a");
+    world.network().setConditions(leader, node, new LinkConditions(Delay.millis(80, 80), Delay.millis(1, 1), 0, 0, 0, 0));
+
+    story.put(leader, "a");
+    long latest = story.model.revision();
+    WatchClient client = new WatchClient(story, node, false);
+    LongStream.of(0, latest - 1, latest).forEach(start -> client.watch(A, start, false));
+    LongStream.of(0, latest - 1, latest).mapToObj(revision -> story.kv.range(node, KvClient.rangeOf(A, revision, 0, false)))
+        .toList().forEach(story::expectSuccess);
+    client.expectAllEvents();
+
+    story.expectSuccess(story.kv.swap(node, "a", latest, "b"));
+    client.expectProgressAtOnce(story.model.revision());
+    story.expectSuccess(story.kv.compact(node, latest));
+    WatchClient.Watched below = client.watch(A, latest - 1, false);
+    client.expectAllEvents();
+    require(below.isCompacted(), KvClient.TRUE_ERRORS, "a watch starts below a compaction that its node has answered");
   }
 
   /**
