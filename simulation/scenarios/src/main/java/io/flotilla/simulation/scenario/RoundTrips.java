@@ -16,6 +16,8 @@ public final class RoundTrips {
   /** Far above the time of a disk or a client, and below all timeouts. */
   public static final Duration ROUND_TRIP = Duration.ofMillis(40);
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  /** A router avoids its own replica for a while if that one has refused a query during its start. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
   private static final int RUNS = 3;
 
   private final World world;
@@ -25,10 +27,13 @@ public final class RoundTrips {
     this.world = world;
     Delay oneWay = new Delay(ROUND_TRIP.dividedBy(2), ROUND_TRIP.dividedBy(2));
     world.network().setConditions(new LinkConditions(oneWay, oneWay, 0, 0, 0, 0));
+    world.kernel().stallBlockingCalls(_ -> 0);
+    world.advance(SETTLING);
   }
 
-  /** Runs the operation several times. The first run does not count, because it may have to find the leader or open a session. */
+  /** Runs the operation several times. The first two do not count: a node first probes its replica, and then asks for commit notices. */
   public void expect(String name, int expected, Supplier<? extends CompletionStage<?>> operation) {
+    long _ = count(name, operation);
     long _ = count(name, operation);
     for (int run = 0; run < RUNS; run++) {
       long counted = count(name, operation);

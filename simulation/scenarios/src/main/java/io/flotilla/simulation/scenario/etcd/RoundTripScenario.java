@@ -47,6 +47,7 @@ final class RoundTripScenario {
   }
 
   void play() {
+    story.await(putBurst(story.leader())); // The leader sends little at first, until it has measured its links.
     countWrites(story.follower(), 2);
     countWrites(story.leader(), 1);
     long firstRevision = story.model.revision() + 1;
@@ -69,7 +70,7 @@ final class RoundTripScenario {
     watch.cancel();
 
     String burst = named("a burst of 64 large puts", node);
-    long counted = trips.count(burst, () -> together(64, _ -> put(node, 100_000)));
+    long counted = trips.count(burst, () -> putBurst(node));
     require(counted == 2L * perWrite, RoundTrips.LAW, "%s takes %d round trips instead of %d", burst, counted, 2 * perWrite);
   }
 
@@ -101,6 +102,10 @@ final class RoundTripScenario {
 
   private CompletableFuture<?> put(Node node, int paddingBytes) {
     return succeeding(story.call(node, Method.PUT, nextPut(paddingBytes), PutResponse.class));
+  }
+
+  private CompletableFuture<?> putBurst(Node node) {
+    return together(64, _ -> put(node, 100_000));
   }
 
   private CompletableFuture<?> putWithGets(Node node) {
