@@ -31,7 +31,10 @@ public final class RarePitfallScenarios {
         RaftStory.of("PF72", "OnlyNewVotersAnswer", 3, LinkConditions.RELIABLE, RarePitfallScenarios::onlyNewVoters),
         RaftStory.of("PF73", "DemotedVoter", 3, LinkConditions.RELIABLE, NO_LOG, RarePitfallScenarios::demotedVoter),
         RaftStory.of("PF74", "EachVoteArrivesTwice", 7, ALL_TWICE, (_, raft) -> raft.findLeader()),
-        RaftStory.of("PF75", "SnapshotArrivesAgain", 3, LinkConditions.RELIABLE, NO_LOG, RarePitfallScenarios::snapshotAgain));
+        RaftStory.of("PF75", "SnapshotArrivesAgain", 3, LinkConditions.RELIABLE, NO_LOG, RarePitfallScenarios::snapshotAgain),
+        RaftStory.of("PF76", "SnapshotOfUnwrittenEntries", 3, LinkConditions.RELIABLE, "flotilla.raft.snapshot-after-entries = 5",
+            RarePitfallScenarios::unwrittenEntries),
+        RaftStory.of("PF77", "OneFollowerLosesTheLeader", 3, LinkConditions.RELIABLE, RarePitfallScenarios::oneLosesLeader));
   }
 
   /** Two logs differ only in the term of their last entry. First the older one asks for votes, and then it gets an append. */
@@ -106,6 +109,22 @@ public final class RarePitfallScenarios {
     group.advance(A_MOMENT);
     group.crash(leader);
     raft.findLeader();
+  }
+
+  private static void unwrittenEntries(Simulation group, RaftProbes raft) {
+    group.node(raft.findLeader()).disk().freeze();
+    for (int i = 0; i < 6; i++) {
+      raft.agree(raft.newCommand(), 3, RaftProbes.Attempts.RETRY);
+    }
+    recover(group);
+    group.advance(SOME_ELECTIONS);
+  }
+
+  private static void oneLosesLeader(Simulation group, RaftProbes raft) {
+    PeerId leader = raft.findLeader();
+    recover(group);
+    Sides.split(group, List.of(leader), List.of(raft.after(leader, 1)));
+    group.advance(SOME_ELECTIONS);
   }
 
   private static void recover(Simulation group) {
