@@ -122,6 +122,11 @@ h2load_count() { sed -nE "s/^requests:.* ([0-9]+) $1.*/\1/p" "$WORK/output"; } #
 
 h2load_body_bytes() { sed -nE 's/^traffic:.*\(([0-9]+)\) data.*/\1/p' "$WORK/output"; }
 
+# A script whose servers have their own hosts defines these two functions again.
+server_address() { echo 127.0.0.1; } # the server's number
+
+exec_server() { exec "${@:2}"; } # the server's number, command
+
 start_zookeeper() { # command that starts Java with ZooKeeper's libraries
   local i
   for i in 1 2 3; do
@@ -129,14 +134,14 @@ start_zookeeper() { # command that starts Java with ZooKeeper's libraries
     echo "$i" > "$WORK/zookeeper$i/myid"
     # The data folder is relative, because ZooKeeper reads this file as Latin-1.
     printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 admin.enableServer=false "dataDir=./zookeeper$i" "clientPort=2751$i" \
-      clientPortAddress=127.0.0.1 server.1=127.0.0.1:27521:27531 server.2=127.0.0.1:27522:27532 server.3=127.0.0.1:27523:27533 \
-      maxClientCnxns=0 > "$WORK/zookeeper$i.cfg"
+      "clientPortAddress=$(server_address "$i")" maxClientCnxns=0 "server.1=$(server_address 1):27521:27531" \
+      "server.2=$(server_address 2):27522:27532" "server.3=$(server_address 3):27523:27533" > "$WORK/zookeeper$i.cfg"
     start_zookeeper_server "$i" "$@"
   done
 }
 
 start_zookeeper_server() { # its number, the same command
-  (cd "$WORK" && exec "${@:2}" "${SERVER_OPTIONS[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$1.cfg") \
+  (cd "$WORK" && exec_server "$@" "${SERVER_OPTIONS[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$1.cfg") \
     > "$WORK/zookeeper$1.log" 2>&1 &
   PEER_PIDS="$PEER_PIDS $!"
   echo $! > "$WORK/zookeeper$1.pid"
@@ -144,10 +149,12 @@ start_zookeeper_server() { # its number, the same command
 
 # etcd keeps every version of a key. With its default quota of 2 GB, it would refuse writes during a long run on a fast machine.
 start_etcd_server() { # its number
-  "$ETCD" --name "e$1" --data-dir "$WORK/etcd$1" --log-level error --initial-cluster-state new \
-    --initial-cluster e1=http://127.0.0.1:27481,e2=http://127.0.0.1:27482,e3=http://127.0.0.1:27483 \
-    --listen-client-urls "http://127.0.0.1:2747$1" --advertise-client-urls "http://127.0.0.1:2747$1" \
-    --listen-peer-urls "http://127.0.0.1:2748$1" --initial-advertise-peer-urls "http://127.0.0.1:2748$1" \
+  local url
+  url=http://$(server_address "$1")
+  exec_server "$1" "$ETCD" --name "e$1" --data-dir "$WORK/etcd$1" --log-level error --initial-cluster-state new \
+    --initial-cluster "e1=http://$(server_address 1):27481,e2=http://$(server_address 2):27482,e3=http://$(server_address 3):27483" \
+    --listen-client-urls "$url:2747$1" --advertise-client-urls "$url:2747$1" \
+    --listen-peer-urls "$url:2748$1" --initial-advertise-peer-urls "$url:2748$1" \
     --quota-backend-bytes 8000000000 > "$WORK/etcd$1.log" 2>&1 &
   PEER_PIDS="$PEER_PIDS $!"
   echo $! > "$WORK/etcd$1.pid"

@@ -1,0 +1,184 @@
+import module java.base;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * gRPC on the caller's thread. jetcd's threads and copies would hide the difference between two servers. This client decodes no
+ * headers, so a call has failed if it ends without a message.
+ */
+final class BareGrpc {
+  // The types, flags and settings of RFC 9113.
+  private static final int DATA = 0, HEADERS = 1, RST_STREAM = 3, SETTINGS = 4, PING = 6, GOAWAY = 7, WINDOW_UPDATE = 8;
+  private static final int END_STREAM = 1, ACK = 1, END_HEADERS = 4;
+  private static final short INITIAL_WINDOW_SIZE = 4;
+  private static final int DEFAULT_WINDOW = 65_535, FRAME_BYTES = 16_384, CANCEL = 8;
+  private static final int RECEIVE_WINDOW = 1 << 30;
+  private static final int PREFIX_BYTES = 5;
+
+  private final DataInputStream in;
+  private final DataOutputStream out;
+  private final Map<Integer, Call> calls = new LinkedHashMap<>();
+  private int nextId = 1;
+  private int sendWindow = DEFAULT_WINDOW;
+  private int initialCallWindow = DEFAULT_WINDOW;
+  private int receivedBytes;
+
+  final class Call {
+    private final int id = nextId;
+    private final Queue<byte[]> messages = new ArrayDeque<>();
+    private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
+    private final ByteBuffer request;
+    private final boolean isUnary;
+    private ByteBuffer receiving = prefix;
+    private int windowChange;
+
+    private Call(byte[] message, boolean isUnary) {
+      request = ByteBuffer.allocate(PREFIX_BYTES + message.length).put((byte) 0).putInt(message.length).put(message).flip();
+      this.isUnary = isUnary;
+    }
+
+    /** Waits for the next message, and for the end of a unary call. */
+    CodedInputStream next() throws IOException {
+      while (calls.containsKey(id) && (isUnary || messages.isEmpty())) {
+        readFrame();
+      }
+      if (messages.isEmpty()) {
+        throw new IOException("the server has refused a call");
+      }
+      CodedInputStream message = UnsafeByteOperations.unsafeWrap(messages.remove()).newCodedInput();
+      message.enableAliasing(true);
+      return message;
+    }
+
+    void cancel() throws IOException {
+      calls.remove(id);
+      writeFrame(RST_STREAM, 0, id, bytesOf(CANCEL));
+      out.flush();
+    }
+
+    private void send() throws IOException {
+      while (request.hasRemaining() && window() > 0) {
+        byte[] part = new byte[Math.min(Math.min(FRAME_BYTES, request.remaining()), window())];
+        request.get(part);
+        sendWindow -= part.length;
+        windowChange -= part.length;
+        writeFrame(DATA, isUnary && !request.hasRemaining() ? END_STREAM : 0, id, part);
+      }
+    }
+
+    private int window() {
+      return Math.min(sendWindow, initialCallWindow + windowChange);
+    }
+
+    private void receive(int length) throws IOException {
+      for (int count; length > 0; length -= count) {
+        count = Math.min(length, receiving.remaining());
+        in.readFully(receiving.array(), receiving.position(), count);
+        receiving.position(receiving.position() + count);
+        if (receiving == prefix && !prefix.hasRemaining()) {
+          receiving = ByteBuffer.allocate(prefix.getInt(1));
+        }
+        if (!receiving.hasRemaining()) {
+          messages.add(receiving.array());
+          receiving = prefix.clear();
+        }
+      }
+    }
+  }
+
+  BareGrpc(Socket socket) throws IOException {
+    in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 17));
+    out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1 << 17));
+    out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+    writeFrame(SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(RECEIVE_WINDOW).array());
+    writeFrame(WINDOW_UPDATE, 0, 0, bytesOf(RECEIVE_WINDOW));
+  }
+
+  /** Calls a method of etcd, such as {@code KV/Put}. */
+  Call start(String method, MessageLite request) throws IOException {
+    Call call = new Call(request.toByteArray(), !method.equals("Watch/Watch"));
+    nextId += 2;
+    calls.put(call.id, call);
+    String headers = header(":method", "POST") + header(":scheme", "http") + header(":path", "/etcdserverpb." + method)
+        + header(":authority", "etcd") + header("content-type", "application/grpc") + header("te", "trailers");
+    writeFrame(HEADERS, END_HEADERS, call.id, headers.getBytes(StandardCharsets.US_ASCII));
+    call.send();
+    out.flush();
+    return call;
+  }
+
+  private void readFrame() throws IOException {
+    int lengthAndType = in.readInt();
+    int length = lengthAndType >>> 8;
+    int type = lengthAndType & 0xff;
+    int flags = in.readByte();
+    int id = in.readInt();
+    if (type == DATA) {
+      onData(calls.get(id), length);
+    } else {
+      onControl(type, flags, id, ByteBuffer.wrap(in.readNBytes(length)));
+    }
+    out.flush();
+  }
+
+  private void onData(Call call, int length) throws IOException {
+    if (call == null) {
+      in.skipNBytes(length);
+    } else {
+      call.receive(length);
+    }
+    receivedBytes += length;
+    if (receivedBytes > RECEIVE_WINDOW / 2) {
+      writeFrame(WINDOW_UPDATE, 0, 0, bytesOf(receivedBytes));
+      receivedBytes = 0;
+    }
+  }
+
+  private void onControl(int type, int flags, int id, ByteBuffer payload) throws IOException {
+    if (type == RST_STREAM || (type == HEADERS && (flags & END_STREAM) != 0)) {
+      calls.remove(id);
+    } else if (type == WINDOW_UPDATE && id == 0) {
+      sendWindow += payload.getInt();
+    } else if (type == WINDOW_UPDATE && calls.containsKey(id)) {
+      calls.get(id).windowChange += payload.getInt();
+    } else if (type == PING) {
+      writeFrame(PING, ACK, 0, payload.array());
+    } else if (type == SETTINGS && flags != ACK) {
+      onSettings(payload);
+    } else if (type == GOAWAY) {
+      throw new IOException("the server has closed the connection with the error " + payload.getInt(4));
+    }
+    for (Call call : calls.values()) {
+      call.send();
+    }
+  }
+
+  private void onSettings(ByteBuffer settings) throws IOException {
+    while (settings.hasRemaining()) {
+      short setting = settings.getShort();
+      int value = settings.getInt();
+      if (setting == INITIAL_WINDOW_SIZE) {
+        initialCallWindow = value;
+      }
+    }
+    writeFrame(SETTINGS, ACK, 0, new byte[0]);
+  }
+
+  private void writeFrame(int type, int flags, int id, byte[] payload) throws IOException {
+    out.writeInt(payload.length << 8 | type);
+    out.writeByte(flags);
+    out.writeInt(id);
+    out.write(payload);
+  }
+
+  /** A literal without indexing (RFC 7541 §6.2.2). */
+  private static String header(String name, String value) {
+    return "\0" + (char) name.length() + name + (char) value.length() + value;
+  }
+
+  private static byte[] bytesOf(int number) {
+    return ByteBuffer.allocate(4).putInt(number).array();
+  }
+}

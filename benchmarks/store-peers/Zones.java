@@ -1,0 +1,90 @@
+import module java.base;
+
+/** The client of {@code benchmarks/zones}, for one system. It prints a line for each measurement, from which the script makes the tables. */
+final class Zones {
+  private static final Duration TURN = Duration.ofMillis(250);
+  private static final int MIN_OPERATIONS = 5;
+  private static final int ATTEMPTS = 3;
+  private static final Map<String, String> GROUPS = Map.of("etcd", "flotilla-etcd_1", "zookeeper", "zk_1", "rest", "g1", "s3", "files_1");
+
+  private Path work;
+  private String system;
+
+  void main(String[] arguments) throws Exception {
+    work = Path.of(arguments[0]);
+    system = arguments[1];
+    Map<String, ZoneRow> all = Stream.of(ZoneEtcd.ROWS, ZoneZooKeeper.ROWS, ZoneRest.ROWS, ZoneS3.rows(work.resolve("s3-credentials")))
+        .flatMap(List::stream).collect(Collectors.toMap(ZoneRow::name, row -> row));
+    List<ZoneRow> rows = Stream.of(arguments[2].split(",")).map(all::get).toList();
+    String[] places = arguments[4].split(",");
+    warmUp(rows, places, Duration.ofSeconds(Long.parseLong(arguments[5])));
+    for (String delay : arguments[3].split(",")) {
+      setRoundTrip(delay);
+      for (ZoneRow row : rows) {
+        for (String place : places) {
+          measure(row, delay, place, Duration.ofSeconds(Long.parseLong(arguments[6])));
+        }
+      }
+    }
+  }
+
+  /** Without a delay, the JIT compilers see many times as many operations. */
+  private void warmUp(List<ZoneRow> rows, String[] places, Duration duration) throws Exception {
+    setRoundTrip("0");
+    Instant end = Instant.now().plus(duration);
+    Instant nextReport = Instant.MIN;
+    for (int turn = 0; Instant.now().isBefore(end); turn++) {
+      if (Instant.now().isAfter(nextReport)) {
+        System.err.printf("%s: warming up for another %d s%n", system, Instant.now().until(end).plusMillis(500).toSeconds());
+        nextReport = Instant.now().plusSeconds(15);
+      }
+      ZoneRow row = rows.get(turn % rows.size());
+      String place = places[turn / rows.size() % places.length];
+      new ZoneRun(hostAt(place, awaitLeader(row)), Duration.ZERO, TURN, 1).play(row);
+    }
+  }
+
+  private void measure(ZoneRow row, String delay, String place, Duration duration) throws Exception {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int leader = awaitLeader(row);
+      int host = hostAt(place, leader);
+      ZoneRun run = new ZoneRun(host, TURN, duration, MIN_OPERATIONS);
+      run.play(row);
+      if (awaitLeader(row) == leader) {
+        System.err.printf("%s, %s ms, %s at the %s n%d: %s%n", system, delay, row.name(), place, host, run);
+        System.out.printf(Locale.ROOT, "%s\t%.3f\t%.1f%n", String.join("\t", delay, place, system, row.name(), row.title()),
+            run.medianMillis(), run.kilobytesForEach());
+        return;
+      }
+      System.err.printf("%s: the leader changed during %s%n", system, row.name());
+    }
+    throw new IOException("the leader changed in each of %d attempts".formatted(ATTEMPTS));
+  }
+
+  private void setRoundTrip(String millis) throws IOException {
+    Files.writeString(work.resolve("round-trip"), millis + "\n");
+  }
+
+  private static int hostAt(String place, int leader) {
+    return place.equals("leader") ? leader : leader % 3 + 1;
+  }
+
+  private int awaitLeader(ZoneRow row) throws IOException, InterruptedException {
+    for (Instant end = Instant.now().plusSeconds(60); Instant.now().isBefore(end); Thread.sleep(200)) {
+      for (int host = 1; host <= 3; host++) {
+        if (leads(host, GROUPS.get(row.name().split("-")[0]))) {
+          return host;
+        }
+      }
+    }
+    throw new IOException("%s has no leader for %s".formatted(system, row.name()));
+  }
+
+  private boolean leads(int host, String group) throws IOException {
+    return switch (system) {
+      case "etcd" -> ZoneEtcd.leads(host);
+      case "zookeeper" -> ZoneZooKeeper.leads(host);
+      default -> ZoneRest.leads(host, group);
+    };
+  }
+}
