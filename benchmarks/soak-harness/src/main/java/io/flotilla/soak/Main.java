@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 
-/** The entry point for {@code benchmarks/soak}, which has checked the arguments: minutes, seed, libfaketime's path, and the machine. */
+/** The entry point for {@code benchmarks/soak}, which has checked the arguments: minutes, seed, delay, libfaketime's path, machine. */
 final class Main {
   private static final Path WORK = Path.of("/tmp/work");
   private static final Path REPORT = Path.of("/tmp/report");
@@ -29,7 +29,8 @@ final class Main {
   public static void main(String[] arguments) {
     int status = NOT_RUN;
     try {
-      status = soak(Duration.ofMinutes(Long.parseLong(arguments[0])), Long.parseLong(arguments[1]), Path.of(arguments[2]), arguments[3]);
+      status = soak(Duration.ofMinutes(Long.parseLong(arguments[0])), Long.parseLong(arguments[1]),
+          Duration.ofMillis(Long.parseLong(arguments[2])), Path.of(arguments[3]), arguments[4]);
     } catch (IOException | TimeoutException failure) {
       System.err.println("The soak cannot run: " + failure.getMessage());
     } catch (Exception | Error failure) {
@@ -39,12 +40,15 @@ final class Main {
     System.exit(status);
   }
 
-  private static int soak(Duration length, long seed, Path faketime, String machine) throws Exception {
+  private static int soak(Duration length, long seed, Duration roundTrip, Path faketime, String machine) throws Exception {
     if (ProcessHandle.current().pid() != 1) {
       throw new IOException("it must be started by benchmarks/soak, which gives it its own namespaces");
     }
-    Setup setup = new Setup(WORK, Files.createDirectories(REPORT.resolve("logs")), faketime);
+    Setup setup = new Setup(WORK, Files.createDirectories(REPORT.resolve("logs")), faketime, roundTrip);
     String method = "%d minutes of faults with the seed %d. %s".formatted(length.toMinutes(), seed, machine);
+    if (roundTrip.isPositive()) {
+      method += " A round trip between two hosts takes %d ms.".formatted(roundTrip.toMillis());
+    }
     if (Files.exists(MUTANT)) {
       Mutation mutation = Mutation.read(MUTANT);
       mutation.install(REPOSITORY, setup);

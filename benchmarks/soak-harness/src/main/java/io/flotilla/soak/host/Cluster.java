@@ -40,7 +40,7 @@ public final class Cluster {
     }
     List<String> addresses = IntStream.rangeClosed(1, HOSTS).mapToObj(Network::addressOf).toList();
     certificates = Certificates.create(setup.work().resolve("certificates"), addresses, setup.faketime());
-    Network.createBridge();
+    Network.createBridge(setup);
     for (int number = 1; number <= HOSTS; number++) {
       hosts.add(Host.create(number, setup, certificates));
     }

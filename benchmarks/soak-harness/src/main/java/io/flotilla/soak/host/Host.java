@@ -13,7 +13,7 @@ public record Host(String name, Network network, Disk disk, WallClock clock, Nod
   static Host create(int number, Setup setup, Certificates certificates) throws IOException, InterruptedException {
     String name = "n" + number;
     Path folder = Files.createDirectory(setup.work().resolve(name));
-    Network network = new Network(number, folder);
+    Network network = new Network(number, folder, setup);
     Disk disk = new Disk(number % 2 == 1 ? Disk.Type.XFS : Disk.Type.EXT4, folder);
     WallClock clock = new WallClock(setup.faketime(), folder);
     return new Host(name, network, disk, clock, new NodeProcess(name, setup, certificates, network, disk.root().resolve("data"), clock));

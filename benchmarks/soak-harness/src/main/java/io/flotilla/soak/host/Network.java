@@ -10,12 +10,15 @@ import java.util.stream.Collectors;
 public final class Network {
   private static final String BRIDGE = "bridge0";
   private static final String SUBNET = "10.77.0.";
+  private static final String BRIDGE_ADDRESS = addressOf(254);
+  /** By default, a bridge has the MAC address of one of its cables. Unplugging that cable would also cut off the other hosts. */
+  private static final String BRIDGE_MAC = "02:00:00:00:00:fe";
 
   private final String cable;
   private final Path namespace;
   private final String address;
 
-  Network(int number, Path folder) throws IOException, InterruptedException {
+  Network(int number, Path folder, Setup setup) throws IOException, InterruptedException {
     cable = "cable" + number;
     namespace = Files.createFile(folder.resolve("network"));
     address = addressOf(number);
@@ -24,12 +27,19 @@ public final class Network {
     Shell.run("nsenter", "--net=" + namespace, "ip", "address", "add", address + "/24", "dev", "eth0");
     Shell.run("nsenter", "--net=" + namespace, "ip", "link", "set", "eth0", "up");
     Shell.run("nsenter", "--net=" + namespace, "ip", "link", "set", "lo", "up");
+    if (setup.roundTrip().isPositive()) {
+      // The hosts are in the subnet's lower half.
+      Shell.run("nsenter", "--net=" + namespace, "ip", "route", "add", addressOf(0) + "/25", "via", BRIDGE_ADDRESS);
+    }
   }
 
-  static void createBridge() throws IOException, InterruptedException {
+  static void createBridge(Setup setup) throws IOException, InterruptedException {
     Shell.run("ip", "link", "set", "lo", "up");
-    Shell.run("ip", "link", "add", BRIDGE, "up", "type", "bridge");
-    Shell.run("ip", "address", "add", addressOf(254) + "/24", "dev", BRIDGE);
+    Shell.run("ip", "link", "add", BRIDGE, "up", "address", BRIDGE_MAC, "type", "bridge");
+    Shell.run("ip", "address", "add", BRIDGE_ADDRESS + "/24", "dev", BRIDGE);
+    if (setup.roundTrip().isPositive()) {
+      DelayLine.start(setup, BRIDGE);
+    }
   }
 
   static String addressOf(int number) {

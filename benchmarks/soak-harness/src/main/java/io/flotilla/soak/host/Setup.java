@@ -2,6 +2,7 @@ package io.flotilla.soak.host;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -10,8 +11,9 @@ import java.util.List;
  * @param work a folder that the script deletes after the run
  * @param logs the folder for the output of the nodes and commands
  * @param faketime the library libfaketimeMT
+ * @param roundTrip the delay between two hosts, there and back. Zero: the script has not compiled the delay line
  */
-public record Setup(Path work, Path logs, Path faketime) {
+public record Setup(Path work, Path logs, Path faketime, Duration roundTrip) {
   /** The unpacked archive under test. */
   public Path current() {
     return work.resolve("current");
