@@ -3,11 +3,12 @@ import module java.base;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
 
-/**
- * gRPC on the caller's thread. jetcd's threads and copies would hide the difference between two servers. This client decodes no
- * headers, so a call has failed if it ends without a message.
- */
+/** gRPC on the caller's thread. jetcd's threads and copies would hide the difference between two servers. */
 final class BareGrpc {
   // The types, flags and settings of RFC 9113.
   private static final int DATA = 0, HEADERS = 1, RST_STREAM = 3, SETTINGS = 4, PING = 6, GOAWAY = 7, WINDOW_UPDATE = 8;
@@ -20,6 +21,7 @@ final class BareGrpc {
   private final DataInputStream in;
   private final DataOutputStream out;
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
+  private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(false);
   private int nextId = 1;
   private int sendWindow = DEFAULT_WINDOW;
   private int initialCallWindow = DEFAULT_WINDOW;
@@ -45,7 +47,7 @@ final class BareGrpc {
         readFrame();
       }
       if (messages.isEmpty()) {
-        throw new IOException("the server has refused a call");
+        throw new IOException("the server has ended a call without an answer");
       }
       CodedInputStream message = UnsafeByteOperations.unsafeWrap(messages.remove()).newCodedInput();
       message.enableAliasing(true);
@@ -137,7 +139,9 @@ final class BareGrpc {
   }
 
   private void onControl(int type, int flags, int id, ByteBuffer payload) throws IOException {
-    if (type == RST_STREAM || (type == HEADERS && (flags & END_STREAM) != 0)) {
+    if (type == HEADERS) {
+      onHeaders(flags, id, payload);
+    } else if (type == RST_STREAM) {
       calls.remove(id);
     } else if (type == WINDOW_UPDATE && id == 0) {
       sendWindow += payload.getInt();
@@ -152,6 +156,18 @@ final class BareGrpc {
     }
     for (Call call : calls.values()) {
       call.send();
+    }
+  }
+
+  private void onHeaders(int flags, int id, ByteBuffer block) throws IOException {
+    try {
+      Http2Headers headers = decoder.decodeHeaders(id, Unpooled.wrappedBuffer(block));
+      boolean endsCall = (flags & END_STREAM) != 0 && calls.remove(id) != null;
+      if (endsCall && headers.getInt("grpc-status", -1) != 0) {
+        throw new IOException("gRPC status %s: %s".formatted(headers.get("grpc-status"), headers.get("grpc-message")));
+      }
+    } catch (Http2Exception e) {
+      throw new IOException(e);
     }
   }
 

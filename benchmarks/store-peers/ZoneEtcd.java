@@ -171,7 +171,7 @@ final class ZoneEtcd {
     grpc.start("KV/Compact", CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build()).next();
   }
 
-  private static void expectValues(int count, List<KeyValue> found) throws IOException {
+  private static void expectValues(int count, List<KeyValue> found) {
     ZoneRow.expect("the number of keys", count, found.size());
     for (int i = 0; i < count; i++) {
       ZoneRow.expect("a value", VALUES.get(i).asReadOnlyByteBuffer(), found.get(i).getValue().asReadOnlyByteBuffer());

@@ -145,11 +145,11 @@ final class ZoneRest {
     return events;
   }
 
-  private void expectNextVersion(String json) throws IOException {
+  private void expectNextVersion(String json) {
     ZoneRow.expect("the version", ++version, Long.parseLong(field("version", json)));
   }
 
-  private static void expectValues(int count, List<CharBuffer> found) throws IOException {
+  private static void expectValues(int count, List<CharBuffer> found) {
     ZoneRow.expect("the number of keys", count, found.size());
     for (int i = 0; i < count; i++) {
       ZoneRow.expect("a value", VALUES.get(i), found.get(i).toString());

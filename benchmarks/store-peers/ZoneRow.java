@@ -26,9 +26,9 @@ record ZoneRow(String name, String title, Load load) {
     return folder + "/" + (LIST_KEYS + number);
   }
 
-  static void expect(String subject, Object expected, Object actual) throws IOException {
+  static void expect(String subject, Object expected, Object actual) {
     if (!Objects.deepEquals(expected, actual)) {
-      throw new IOException("%s is %s, but must be %s".formatted(subject, actual, expected));
+      throw new IllegalStateException("%s is %s, but must be %s".formatted(subject, actual, expected));
     }
   }
 }

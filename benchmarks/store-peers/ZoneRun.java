@@ -32,10 +32,18 @@ final class ZoneRun {
     return socket;
   }
 
-  void play(ZoneRow row) throws Exception {
-    row.load().play(this);
-    for (Socket socket : sockets) {
-      socket.close();
+  /** Returns false if a request has failed, as it may during an election. Throws if an answer is wrong. */
+  boolean play(ZoneRow row) throws Exception {
+    try {
+      row.load().play(this);
+      return true;
+    } catch (IOException e) {
+      System.err.printf("%s has failed at n%d: %s%n", row.name(), host, e);
+      return false;
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
     }
   }
 

@@ -9,6 +9,7 @@ final class Zones {
 
   private Path work;
   private String system;
+  private boolean isIncomplete;
 
   void main(String[] arguments) throws Exception {
     work = Path.of(arguments[0]);
@@ -26,6 +27,7 @@ final class Zones {
         }
       }
     }
+    System.exit(isIncomplete ? 1 : 0);
   }
 
   /** Without a delay, the JIT compilers see many times as many operations. */
@@ -49,7 +51,9 @@ final class Zones {
       int leader = awaitLeader(row);
       int host = hostAt(place, leader);
       ZoneRun run = new ZoneRun(host, TURN, duration, MIN_OPERATIONS);
-      run.play(row);
+      if (!run.play(row)) {
+        continue;
+      }
       if (awaitLeader(row) == leader) {
         System.err.printf("%s, %s ms, %s at the %s n%d: %s%n", system, delay, row.name(), place, host, run);
         System.out.printf(Locale.ROOT, "%s\t%.3f\t%.1f%n", String.join("\t", delay, place, system, row.name(), row.title()),
@@ -58,7 +62,7 @@ final class Zones {
       }
       System.err.printf("%s: the leader changed during %s%n", system, row.name());
     }
-    throw new IOException("the leader changed in each of %d attempts".formatted(ATTEMPTS));
+    isIncomplete = true;
   }
 
   private void setRoundTrip(String millis) throws IOException {
