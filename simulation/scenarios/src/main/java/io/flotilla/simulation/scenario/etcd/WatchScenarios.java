@@ -166,9 +166,10 @@ final class WatchScenarios {
   /** A follower gets entries late, but replies at once. Its clients must not notice that its replica is behind. */
   static void laggingNode(World world) {
     EtcdStory story = new EtcdStory(world);
+    story.advance(3_000); // A router avoids a replica that has refused a query during its start.
     Node leader = story.leader();
     Node node = story.follower();
-    story.put(node, "a", "a");
+    story.put(node, "a", "a", "a");
     world.network().setConditions(leader, node, new LinkConditions(Delay.millis(80, 80), Delay.millis(1, 1), 0, 0, 0, 0));
 
     story.put(leader, "a");
@@ -180,6 +181,8 @@ final class WatchScenarios {
     client.expectAllEvents();
 
     story.expectSuccess(story.kv.swap(node, "a", latest, "b"));
+    story.put(leader, "a");
+    story.expectSuccess(story.kv.compact(node, 1)); // Its header has a revision that the feed lacks.
     client.expectProgressAtOnce(story.model.revision());
     story.expectSuccess(story.kv.compact(node, latest));
     WatchClient.Watched below = client.watch(A, latest - 1, false);
