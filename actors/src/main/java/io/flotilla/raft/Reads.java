@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Linearizable reads that need no log entry (§8, thesis §6.4), by ReadIndex or by lease. ReadIndex uses one confirmation round for all waiting
