@@ -95,10 +95,10 @@ class CodecTest {
   void aMessageInPiecesGivesTheSameJson() {
     KeyValue kv = new KeyValue(new byte[] {'a'}, 1, 2, 3, new byte[] {-1}, 0);
     byte[] range = Protobuf.encode(new RangeResponse(Optional.empty(), List.of(), true, 2));
-    byte[] page = Protobuf.encode(new RangeResponse(Optional.empty(), List.of(kv), false, 0));
+    byte[] page = Protobuf.encodeField(RangeResponse.KVS, List.of(kv));
     long rangeBytes = range.length + 2L * page.length;
     List<byte[]> pieces = List.of(Protobuf.fieldHead(TxnResponse.RESPONSES,
-        Protobuf.fieldHead(ResponseOp.RANGE, rangeBytes).length + rangeBytes),
+        Protobuf.fieldBytes(ResponseOp.RANGE, rangeBytes)),
         Protobuf.fieldHead(ResponseOp.RANGE, rangeBytes), range, page, new byte[0], page);
     JsonOutput output = new JsonOutput(TxnResponse.class, pieces.stream().mapToInt(piece -> piece.length).sum());
 
