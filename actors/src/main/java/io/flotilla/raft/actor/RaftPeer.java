@@ -9,7 +9,6 @@ import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.Observations;
 import io.flotilla.raft.PeerId;
-import io.flotilla.raft.Progress;
 import io.flotilla.raft.RaftCore;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
@@ -46,7 +45,7 @@ import org.slf4j.Logger;
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
  * {@link Admission} decides which commands to refuse because there is no room for them, and {@link SnapshotCycle} when to take a snapshot.
- * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls.
+ * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls. {@link CatchUp} sends and installs snapshots.
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
@@ -110,6 +109,8 @@ public final class RaftPeer {
   private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
+  private final CatchUp catchUp;
+  private final PeerSender sender;
   private final WatchedPart watchedMachine;
   private final ReplicaMonitor monitor;
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
@@ -124,9 +125,6 @@ public final class RaftPeer {
 
   /** Where the oldest alarm that may still wait for the state machine was to enter the log. */
   private long alarmIndex;
-
-  /** A leader's snapshot that is saved on this disk, and from which the state machine is being restored. */
-  private Optional<SavedSnapshot> installing = Optional.empty();
 
   private RaftPeer(ActorContext<Command> context, TimerScheduler<Command> timers, ReplicaSpec replica) {
     this.context = context;
@@ -148,6 +146,8 @@ public final class RaftPeer {
     this.monitor = new ReplicaMonitor(replica, context.getSelf(), watchedMachine, writeQueue, budget);
     this.snapshots = new SnapshotTransfers(context, timers, replica, log, monitor::wasFull);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
+    this.catchUp = new CatchUp(replica, snapshots, writeQueue, machine);
+    this.sender = new PeerSender(replica);
     replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), monitor));
   }
 
@@ -192,23 +192,15 @@ public final class RaftPeer {
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
       case RaftLog.SnapshotSaved saved               -> advance(state, snapshotCycle.onSaved(state, saved));
       case RaftLog.SnapshotNotSaved notSaved         -> snapshotCycle.onNotSaved(state, notSaved);
-      case RaftLog.SnapshotInstalled(var snapshot)   -> onSnapshotInstalled(snapshot);
-      case RaftLog.EntriesRead read                  -> onEntriesRead(state, read);
+      case RaftLog.SnapshotInstalled(var snapshot)   -> advance(state, catchUp.onSnapshotInstalled(snapshot));
+      case RaftLog.EntriesRead read                  -> advance(state, catchUp.onEntriesRead(read));
       case RaftLog.Recovered _                       -> Behaviors.unhandled();
       case SnapshotCycle.Retry _                     -> snapshotCycle.onRetry(state, stateSizeBytes);
       case Reclamation.Reclaim request               -> snapshotCycle.onReclaim(state, request, stateSizeBytes);
       case StateMachineActor.Progressed progressed   -> onProgressed(state, progressed);
       case StateMachineActor.SnapshotTaken taken     -> snapshotCycle.onTaken(state, taken);
       case StateMachineActor.StateRestored _         -> onStateRestored(state);
-      case SnapshotTransfers.ChunkRead read          -> onChunkRead(state, read);
-      case SnapshotTransfers.ChunkMissing missing    -> onChunkMissing(state, missing.wanted());
-      case SnapshotTransfers.Tidy _                  -> onTidy(state);
-      case SnapshotTransfers.ChunkReadFailed failed  -> onChunkReadFailed(state, failed);
-      case SnapshotTransfers.ChunkStored stored      ->
-          advance(state, new Input.SnapshotChunkStored(stored.lastIncludedIndex(), stored.nextOffset()));
-      case SnapshotTransfers.ContentSpooled spooled  -> onContentSpooled(state, spooled);
-      case SnapshotTransfers.SpoolFailed(var cause)  ->
-          throw new IllegalStateException("%s cannot store its leader's snapshot".formatted(replica), cause);
+      case SnapshotTransfers.Event event             -> advance(state, catchUp.onEvent(state, event));
     }, (_, signal) -> onSignal(signal));
   }
 
@@ -231,6 +223,14 @@ public final class RaftPeer {
 
   private Behavior<Command> advance(RaftState state, Input input) {
     return running(step(state, input));
+  }
+
+  private Behavior<Command> advance(RaftState state, List<Input> inputs) {
+    RaftState next = state;
+    for (Input input : inputs) {
+      next = step(next, input);
+    }
+    return running(next);
   }
 
   private RaftState step(RaftState state, Input input) {
@@ -265,7 +265,7 @@ public final class RaftPeer {
   private void carryOut(RaftState next, Effect effect) {
     switch (effect) {
       case Effect.Persist persist -> writeQueue.write(persist);
-      case Effect.Send(var to, var message) -> send(to, message, isSlow(next, to, message));
+      case Effect.Send(var to, var message) -> sender.send(next, to, message);
       case Effect.SendSnapshotChunk chunk -> snapshots.read(replica.self(), chunk);
       case Effect.SendStoredEntries stored -> log.tell(new RaftLog.Command.ReadEntries(stored));
       case Effect.SetTimer(var timer, var min, var max) ->
@@ -283,25 +283,6 @@ public final class RaftPeer {
       case Effect.MembershipChangeEnded(var requestId, var outcome) -> changes.remove(requestId).tell(outcome);
       case Effect.TransferEnded(var requestId, var outcome) -> changes.remove(requestId).tell(outcome);
     }
-  }
-
-  private void send(PeerId to, RaftMessage message, boolean inBulk) {
-    RaftMessage sent = to.isWitness() && message instanceof RaftMessage.AppendEntries append ? append.withoutPayloads() : message;
-    PeerMessage addressed = new PeerMessage(to, sent, replica.hasRoom().getAsBoolean());
-    if (inBulk) {
-      replica.network().sendInBulk(addressed);
-    } else {
-      replica.network().send(addressed);
-    }
-  }
-
-  /** Whether this is one entry that alone fills the follower's window. No later append can overtake it, because they all wait for its answer. */
-  private static boolean isSlow(RaftState state, PeerId to, RaftMessage message) {
-    if (!(message instanceof RaftMessage.AppendEntries append && append.entries().size() == 1 && state.role() instanceof Role.Leader leader)) {
-      return false;
-    }
-    Progress progress = leader.followers().get(to);
-    return progress != null && append.entries().getFirst().sizeBytes() > progress.pace().windowBytes(state.settings());
   }
 
   private Duration draw(Duration min, Duration max) {
@@ -513,70 +494,13 @@ public final class RaftPeer {
     return running(next);
   }
 
-  // Entries and snapshots from and to the disk
-
-  private Behavior<Command> onEntriesRead(RaftState state, RaftLog.EntriesRead read) {
-    Effect.SendStoredEntries wanted = read.wanted();
-    send(wanted.to(), new RaftMessage.AppendEntries(wanted.term(), replica.self(), wanted.prevLogIndex(), read.prevLogTerm(), read.entries(),
-        wanted.leaderCommit(), wanted.round(), wanted.timeMillis()), true);
-    long lastIndex = wanted.prevLogIndex() + read.entries().size();
-    RaftState next = step(state, new Input.BytesSent(wanted.to(), wanted.term(), lastIndex, LogEntry.sizeOf(read.entries())));
-    return advance(next, new Input.StoredEntriesSent(wanted.to(), wanted.term(), wanted.prevLogIndex(), lastIndex));
-  }
-
-  private Behavior<Command> onChunkRead(RaftState state, SnapshotTransfers.ChunkRead read) {
-    snapshots.onRead(read.to());
-    RaftMessage.InstallSnapshot chunk = read.chunk();
-    send(read.to(), chunk, true);
-    return advance(state, new Input.BytesSent(read.to(), chunk.term(), chunk.lastIncludedIndex(), chunk.data().length));
-  }
-
-  private Behavior<Command> onChunkMissing(RaftState state, Effect.SendSnapshotChunk wanted) {
-    snapshots.onRead(wanted.to());
-    return advance(state, new Input.SnapshotGone(wanted.to(), wanted.lastIncludedIndex()));
-  }
-
-  private Behavior<Command> onTidy(RaftState state) {
-    snapshots.tidy(state);
-    return Behaviors.same();
-  }
-
-  private Behavior<Command> onChunkReadFailed(RaftState state, SnapshotTransfers.ChunkReadFailed failed) {
-    snapshots.onRead(failed.to());
-    context.getLog().warn("{} t{} could not read its snapshot for {}", replica, state.currentTerm(), failed.to(),
-        failed.cause());
-    return Behaviors.same();
-  }
-
-  private Behavior<Command> onContentSpooled(RaftState state, SnapshotTransfers.ContentSpooled spooled) {
-    Effect.InstallSnapshot install = spooled.install();
-    writeQueue.snapshot(new RaftLog.Command.InstallSnapshot(install.lastIncludedIndex(), install.lastIncludedTerm(),
-        install.membership(), state.time().millis(), spooled.content()));
-    return Behaviors.same();
-  }
-
-  /** Restores the state from the saved snapshot. The copy in the spool could be overwritten while it is read. */
-  private Behavior<Command> onSnapshotInstalled(SavedSnapshot snapshot) {
-    snapshots.discardSpool();
-    installing = Optional.of(snapshot);
-    machine.tell(new StateMachineActor.Restore(snapshot.lastIncludedIndex(), () -> Optional.of(snapshots.find(snapshot))));
-    return Behaviors.same();
-  }
-
-  /**
-   * Informs the core of the installed snapshot. It accepts no entries before this. Otherwise entries and the next snapshot would pile up in
-   * memory while the state machine is being restored.
-   */
   private Behavior<Command> onStateRestored(RaftState state) {
-    SavedSnapshot snapshot = installing.orElseThrow();
-    installing = Optional.empty();
+    Input.SnapshotInstalled installed = catchUp.onStateRestored(state);
     snapshotCycle.onInstalled();
-    snapshots.onSaved(state, snapshot);
-    handedOverIndex = snapshot.lastIncludedIndex();
+    handedOverIndex = installed.lastIncludedIndex();
     context.getLog().info("{} t{} installed its leader's snapshot up to {}/{}", replica, state.currentTerm(),
-        snapshot.lastIncludedTerm(), snapshot.lastIncludedIndex());
-    return advance(state, new Input.SnapshotInstalled(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm(),
-        snapshot.membership()));
+        installed.lastIncludedTerm(), installed.lastIncludedIndex());
+    return advance(state, installed);
   }
 
   /** A replica cannot run without its log or its state machine. */
