@@ -48,6 +48,20 @@ public final class ByteReader {
     return (int) value;
   }
 
+  /** Reads a {@code long} as {@link RecordCodec} writes it, with the sign in the lowest bit. */
+  public long readSignedLong() throws MalformedException {
+    long value = readVarLong();
+    return (value >>> 1) ^ -(value & 1);
+  }
+
+  public int readSignedInt() throws MalformedException {
+    long value = readSignedLong();
+    if (value != (int) value) {
+      throw new MalformedException("%d does not fit into an int".formatted(value));
+    }
+    return (int) value;
+  }
+
   public long readLong() throws MalformedException {
     require(8);
     long value = 0;

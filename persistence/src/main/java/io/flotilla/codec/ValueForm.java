@@ -47,12 +47,12 @@ final class ValueForm extends TypeForm {
   public Object read(ByteReader in) throws MalformedException {
     return switch (kind) {
       case BOOLEAN -> in.readByte() != 0;
-      case INT -> readInt(in);
-      case LONG -> readNumber(in);
+      case INT -> in.readSignedInt();
+      case LONG -> in.readSignedLong();
       case DOUBLE -> Double.longBitsToDouble(in.readLong());
       case TEXT -> readText(in);
       case BYTES -> in.readBytes();
-      case DURATION -> Duration.ofNanos(readNumber(in));
+      case DURATION -> Duration.ofNanos(in.readSignedLong());
       case UUID -> new UUID(in.readLong(), in.readLong());
     };
   }
@@ -60,19 +60,6 @@ final class ValueForm extends TypeForm {
   /** Writes numbers near zero in few bytes, whether positive or negative. */
   private static void writeNumber(ByteWriter out, long value) {
     out.writeVarLong((value << 1) ^ (value >> 63));
-  }
-
-  private static long readNumber(ByteReader in) throws MalformedException {
-    long value = in.readVarLong();
-    return (value >>> 1) ^ -(value & 1);
-  }
-
-  private static int readInt(ByteReader in) throws MalformedException {
-    long value = readNumber(in);
-    if (value != (int) value) {
-      throw new MalformedException("%d does not fit into an int".formatted(value));
-    }
-    return (int) value;
   }
 
   static void writeText(ByteWriter out, String value) {

@@ -151,11 +151,16 @@ public final class MergedScan<V> {
 
     /** Takes the cursor's key if it is in the current span. Otherwise that span is done. */
     private boolean takeKey() {
-      key = cursor.key() != null && spans.getFirst().contains(cursor.key()) ? cursor.key() : null;
+      byte[] next = cursor.key();
+      key = next == null || isBeyond(spans.getFirst(), next) ? null : next;
       if (key == null) {
         spans.removeFirst();
       }
       return key != null;
+    }
+
+    private boolean isBeyond(Span span, byte[] next) {
+      return direction == Direction.UP ? Arrays.compareUnsigned(next, span.end()) >= 0 : Arrays.compareUnsigned(next, span.start()) < 0;
     }
   }
 }

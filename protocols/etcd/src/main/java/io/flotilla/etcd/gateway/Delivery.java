@@ -62,7 +62,10 @@ final class Delivery {
 
   private CompletionStage<Void> sendComplete(Changes page) {
     long revision = page.completeRevision();
-    List<Change> complete = page.changes().stream().filter(change -> change.entry().modRevision() <= revision).toList();
+    List<Change> complete = new ArrayList<>(page.changes());
+    while (!complete.isEmpty() && complete.getLast().entry().modRevision() > revision) {
+      complete.removeLast();
+    }
     return complete.isEmpty() ? completedFuture(null)
         : encode(complete).thenCompose(events ->
             call.sendIf(() -> !watcher.isEnded, responseOf(revision, false).plus(Body.of(events))));

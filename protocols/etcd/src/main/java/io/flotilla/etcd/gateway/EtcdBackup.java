@@ -101,7 +101,7 @@ public final class EtcdBackup {
   }
 
   private Kind kindAtRevision() {
-    return hasLeader ? Kind.UNCONFIRMED_QUERY : Kind.STALE_QUERY;
+    return hasLeader ? Kind.LEASE_QUERY : Kind.STALE_QUERY;
   }
 
   /** The next leases or keys. The list is empty after the last ones. */

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.etcd.store.Change;
 import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.EtcdQuery;
 import io.flotilla.etcd.store.EtcdQuery.AtPosition;
@@ -21,6 +22,7 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
+import io.flotilla.raft.actor.RaftClientProtocol.Request.IndexedRead;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +36,6 @@ import java.util.function.Supplier;
 
 /** Reads pages for calls, within the memory for answers. */
 final class Pages {
-  /** A page at a position is the same at each replica that has reached it. So it needs no message. */
-  private static final Kind AT_POSITION = Kind.UNCONFIRMED_QUERY;
   private static final Duration SWEEP_POLL = Duration.ofMillis(50);
 
   private final EtcdGroup group;
@@ -95,8 +95,13 @@ final class Pages {
         : ask(query.plain(), kind).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
   }
 
-  private static Kind kindOf(Scan scan, boolean maybeStale) {
-    return maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : AT_POSITION;
+  private Kind kindOf(Scan scan, boolean maybeStale) {
+    return maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition();
+  }
+
+  /** A page at a position is the same at each replica that has reached it. So it needs no round, and depends on no clock. */
+  private Kind kindAtPosition() {
+    return level.getAsInt() >= IndexedRead.LEVEL ? Kind.UNCONFIRMED_QUERY : Kind.LEASE_QUERY;
   }
 
   /** The current version of one key, with its value. */
@@ -122,7 +127,7 @@ final class Pages {
 
   /** Without a leader, watchers get the history that a replica has. */
   private Kind kindForWatchers() {
-    return leadership.isLost() ? Kind.STALE_QUERY : AT_POSITION;
+    return leadership.isLost() ? Kind.STALE_QUERY : kindAtPosition();
   }
 
   /** The state from which a new watcher starts. The local replica decides only if it has the start revision. */
@@ -191,12 +196,18 @@ final class Pages {
     return switch (page) {
       case Scanned scanned -> SortedRange.sizeOf(scanned.entries());
       case Encoded encoded -> encoded.bytes().length;
-      case Changes changes ->
-          changes.changes().stream()
-              .mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();
+      case Changes changes -> sizeOf(changes.changes());
       case KeyPage(var keys) -> keys.stream().mapToLong(key -> key.length).sum();
       case LeasePage leases -> (long) Long.BYTES * leases.leases().size();
       default -> 0;
     };
+  }
+
+  private static long sizeOf(List<Change> changes) {
+    long bytes = 0;
+    for (Change change : changes) {
+      bytes += change.entry().heldBytes() + (change.previous().isPresent() ? change.previous().get().heldBytes() : 0);
+    }
+    return bytes;
   }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32C;
 
 /** The events that streams have not sent yet. Equal ones are in memory once, and count only for the first stream that holds them. */
 final class SharedEvents {
@@ -17,7 +18,9 @@ final class SharedEvents {
 
     private Events(byte[] bytes) {
       this.bytes = bytes;
-      hash = Arrays.hashCode(bytes);
+      CRC32C checksum = new CRC32C();
+      checksum.update(bytes);
+      hash = (int) checksum.getValue();
     }
 
     List<AnswerShare> holders() {

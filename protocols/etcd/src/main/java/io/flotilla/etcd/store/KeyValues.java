@@ -92,7 +92,7 @@ public final class KeyValues {
   }
 
   private static int varintBytes(long number) {
-    return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7);
+    return 1 + (Long.SIZE - 1 - Long.numberOfLeadingZeros(number | 1)) / 7;
   }
 
   // Bytes

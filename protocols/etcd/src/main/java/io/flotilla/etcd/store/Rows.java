@@ -37,7 +37,8 @@ final class Rows {
 
   /** The rows of the key's changes before the position, the newest first. */
   static Span indexBefore(byte[] key, Position at) {
-    return new Span(KeySpan.successorOf(index(key, at)), afterIndex(key));
+    byte[] row = index(key, at);
+    return new Span(KeySpan.successorOf(row), afterKeyOf(row));
   }
 
   static Span index(KeySpan keys) {
@@ -45,9 +46,9 @@ final class Rows {
         keys.hasEnd() ? indexOf(keys.end(), 0).array() : new byte[] {INDEX + 1});
   }
 
-  /** The lowest bytes above all rows of the key. */
-  static byte[] afterIndex(byte[] key) {
-    byte[] bound = indexOf(key, 0).array();
+  /** The lowest bytes above all rows with the key of this one. */
+  static byte[] afterKeyOf(byte[] row) {
+    byte[] bound = Arrays.copyOf(row, row.length - POSITION_BYTES);
     bound[bound.length - 1]++;
     return bound;
   }
@@ -78,8 +79,8 @@ final class Rows {
   }
 
   static Position positionInIndex(byte[] row) {
-    ByteBuffer in = ByteBuffer.wrap(row, row.length - POSITION_BYTES, POSITION_BYTES);
-    return new Position(~in.getLong(), ~in.getInt());
+    int start = row.length - POSITION_BYTES;
+    return new Position(~numberAt(row, start, Long.BYTES), ~(int) numberAt(row, start + Long.BYTES, Integer.BYTES));
   }
 
   // The keys of leases
@@ -103,8 +104,15 @@ final class Rows {
   }
 
   static Position positionInLog(byte[] row) {
-    ByteBuffer in = ByteBuffer.wrap(row, 1, POSITION_BYTES);
-    return new Position(in.getLong(), in.getInt());
+    return new Position(numberAt(row, 1, Long.BYTES), (int) numberAt(row, 1 + Long.BYTES, Integer.BYTES));
+  }
+
+  private static long numberAt(byte[] row, int start, int length) {
+    long number = 0;
+    for (int i = start; i < start + length; i++) {
+      number = (number << Byte.SIZE) | (row[i] & 0xFF);
+    }
+    return number;
   }
 
   static byte[] value(Position position) {

@@ -1,5 +1,6 @@
 package io.flotilla.etcd.store;
 
+import io.flotilla.codec.ByteReader;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.CorruptedDataException;
@@ -42,7 +43,7 @@ final class Versions {
     Span span = Rows.indexBefore(key, at);
     byte[] recent = rows.firstKeyInTopLayer(span); // Older layers have only older versions, so the disk need not be read.
     if (recent != null) {
-      return new Entry(key, Rows.positionInIndex(recent), decode(VERSION, rows.get(recent)));
+      return new Entry(key, Rows.positionInIndex(recent), versionOf(rows.get(recent)));
     }
     if (filter.isSurelyAbsent(key)) {
       return Entry.absent(key);
@@ -70,7 +71,7 @@ final class Versions {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
       return scan.key() == null
           ? Entry.absent(key)
-          : new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
+          : new Entry(key, Rows.positionInIndex(scan.key()), versionOf(scan.record()));
     }
   }
 
@@ -109,8 +110,9 @@ final class Versions {
         return Entry.absent(key);
       }
     }
-    Entry entry = new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
-    scan.skipTo(Rows.afterIndex(key));
+    byte[] row = scan.key();
+    Entry entry = new Entry(key, Rows.positionInIndex(row), versionOf(scan.record()));
+    scan.skipTo(Rows.afterKeyOf(row));
     return entry;
   }
 
@@ -129,7 +131,7 @@ final class Versions {
     try (RecordsView<byte[]> view = rows.isOnDisk() && isRecent(from) ? rows.readTopLayer() : rows.read(span)) {
       for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
         Position position = Rows.positionInLog(scan.key());
-        Logged logged = decode(LOGGED, scan.record());
+        Logged logged = loggedOf(scan.record());
         Optional<Entry> previous =
             logged.replaced().map(replaced -> new Entry(logged.key(), replaced.position(), replaced.version()));
         if (!takes.test(new Change(new Entry(logged.key(), position, logged.version()), previous))) {
@@ -146,19 +148,35 @@ final class Versions {
    */
   boolean isRecent(Position position) {
     byte[] row = Rows.log(position);
-    return isInTopLayer(row) && isInTopLayer(Rows.index(decode(LOGGED, rows.get(row)).key(), position));
+    return isInTopLayer(row) && isInTopLayer(Rows.index(loggedOf(rows.get(row)).key(), position));
   }
 
   private boolean isInTopLayer(byte[] row) {
     return rows.firstKeyInTopLayer(new Span(row, KeySpan.successorOf(row))) != null;
   }
 
-  private static <T> T decode(RecordCodec<T> codec, byte[] row) {
+  /** Reads what {@link #VERSION} has written. Its reflection would take a quarter of a scan's time. */
+  private static Version versionOf(byte[] row) {
     try {
-      return codec.decode(row);
+      ByteReader in = new ByteReader(row);
+      Version version = new Version(in.readSignedLong(), in.readSignedLong(), in.readSignedLong(), in.readSignedInt());
+      in.expectEnd();
+      return version;
     } catch (MalformedException malformed) {
-      throw new IOError(new CorruptedDataException("A row of etcd's keys is malformed: " + malformed.getMessage()));
+      throw damageOf(malformed);
     }
+  }
+
+  private static Logged loggedOf(byte[] row) {
+    try {
+      return LOGGED.decode(row);
+    } catch (MalformedException malformed) {
+      throw damageOf(malformed);
+    }
+  }
+
+  private static IOError damageOf(MalformedException malformed) {
+    return new IOError(new CorruptedDataException("A row of etcd's keys is malformed: " + malformed.getMessage()));
   }
 
   // Writing
