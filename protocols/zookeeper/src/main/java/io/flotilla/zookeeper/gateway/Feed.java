@@ -94,8 +94,8 @@ final class Feed {
     boolean hasReached = position.orElseThrow().zxid() >= zxid;
     if (!hasReached) {
       waiting.add(asker);
-      maybeAsk();
     }
+    maybeAsk(); // This may be the gateway's only watch, whose event would otherwise wait for a tick.
     return hasReached;
   }
 

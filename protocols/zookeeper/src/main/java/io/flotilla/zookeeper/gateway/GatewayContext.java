@@ -23,6 +23,8 @@ final class GatewayContext {
   final WriteBatcher writeBatcher;
   final LargeReads largeReads;
   final EventMemory eventMemory;
+  /** The room for the reads of all mixed batches in flight. */
+  long mixedReadBytes;
 
   private final LongSupplier clock;
   private final FairBudget answers;

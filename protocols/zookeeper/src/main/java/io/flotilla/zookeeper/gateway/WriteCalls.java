@@ -17,6 +17,8 @@ final class WriteCalls {
   /** Each replica computes and keeps the answers of the reads, so they must be small. */
   private static final int BYTES_PER_READ = 4 * 1024;
   private static final int MAX_READ_BYTES = 64 * 1024;
+  /** The tree keeps 8 MiB of answers for batches that are sent again. Reads must not displace those that are still needed. */
+  private static final int MAX_READ_BYTES_IN_FLIGHT = 1 << 20;
 
   private final GatewayContext gateway;
   private final Connection connection;
@@ -62,7 +64,8 @@ final class WriteCalls {
       return plain;
     }
     List<Waiting> mixed = requests.nextMixedRun(maxMixedRequests);
-    return mixed.size() > plain.size() && memory.tryReserve(multiBytesOf(mixed) + readBytesOf(mixed)) ? mixed : plain;
+    boolean fits = gateway.mixedReadBytes + readBytesOf(mixed) <= MAX_READ_BYTES_IN_FLIGHT;
+    return mixed.size() > plain.size() && fits && memory.tryReserve(multiBytesOf(mixed) + readBytesOf(mixed)) ? mixed : plain;
   }
 
   void send(List<Waiting> batch, Run run, Handler handler) {
@@ -72,11 +75,13 @@ final class WriteCalls {
       sendPlain(batch.getFirst().kind(), run, outcome -> handler.onOutcome(batch.size(), outcome));
     } else {
       TreeCommand mixed = new TreeCommand.WriteAndRead(writeOf(run), readBytesOf(batch));
+      gateway.mixedReadBytes += readBytesOf(batch);
       sendInWave(mixed, false, outcome -> onMixedOutcome(batch, run, outcome, handler));
     }
   }
 
   private void onMixedOutcome(List<Waiting> batch, Run run, TreeOutcome outcome, Handler handler) {
+    gateway.mixedReadBytes -= readBytesOf(batch);
     boolean isRefused = outcome instanceof TreeOutcome.Full || outcome instanceof TreeOutcome.Replied(TreeReply.Malformed _);
     if (isRefused && connection.isOpen()) {
       sendFirstKindAlone(batch, run, outcome, handler);

@@ -7,12 +7,15 @@ import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads that travel in the command of the writes around them. */
 final class MixedBatchScenarios {
   private static final String PATH = "/a";
   private static final Op WATCHING_READ = new Op.GetData(PATH, true);
+  private static final int KEPT_ANSWER_BYTES = 1_500_000;
 
   private final World world;
   private final ZooKeeperStory story;
@@ -21,7 +24,7 @@ final class MixedBatchScenarios {
 
   MixedBatchScenarios(World world) {
     this.world = world;
-    story = new ZooKeeperStory(world);
+    story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withSessionAnswerBytes(KEPT_ANSWER_BYTES));
     story.allowLongPipelines();
     gateway = story.follower(0);
     client = story.connect(gateway);
@@ -42,6 +45,29 @@ final class MixedBatchScenarios {
     story.end();
     require(client.events().size() == 2, WatchLaw.EXACT, "two watches get %s", client.events());
     story.expectLosses(client);
+  }
+
+  /** Together, the reads have more bytes than the tree keeps for batches that are sent again. */
+  void manyRepeated() {
+    story.create(client, Op.Mode.PERSISTENT, "/page");
+    story.call(client, new Op.SetData("/page", "x".repeat(3_900), Wire.ANY_VERSION));
+    List<SimulatedClient> crowd = Stream.generate(() -> story.connect(gateway)).limit(45).toList();
+    Node leader = story.leader();
+    List<Call> calls = new ArrayList<>();
+    gateway.pause();
+    for (SimulatedClient each : crowd) {
+      each.send(new Op.Sync(PATH));
+      calls.add(each.send(story.set(PATH)));
+      Collections.nCopies(16, new Op.GetData("/page", false)).forEach(each::send);
+    }
+    story.advance(1);
+    gateway.resume();
+    story.expect(() -> calls.stream().anyMatch(call -> call.effect.isPresent()), "no batch is applied");
+    world.network().cut(leader, gateway);
+    story.advance(300);
+    leader.crash();
+    calls.forEach(call -> story.expectAnswer(call, Wire.OK));
+    story.end();
   }
 
   /** Each read ends its batch. The requests behind it must not enter the log again each time. */

@@ -42,6 +42,21 @@ final class RoundTripScenario {
     story.end();
   }
 
+  /** Between an event and the next read, the gateway has no watch at all. */
+  static void onlyWatchIsSetAgain(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world);
+    SimulatedClient writer = story.connect(story.leader());
+    SimulatedClient watcher = story.connect(story.follower(0));
+    story.create(writer, Op.Mode.PERSISTENT, PATH);
+    for (int events = 1; events <= 5; events++) {
+      story.call(watcher, new Op.GetData(PATH, true));
+      story.call(writer, story.set(PATH));
+      story.advance(10);
+      world.check(watcher.events().size() == events, "Round trips", "event %d has not followed its write", events);
+    }
+    story.end();
+  }
+
   private void alternate() {
     List<Op> ops = new ArrayList<>();
     for (int round = 0; round < 50; round++) {

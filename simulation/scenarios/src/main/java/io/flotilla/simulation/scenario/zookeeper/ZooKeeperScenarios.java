@@ -52,7 +52,9 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK33", "MixedBatchWithLargeReads", world -> new MixedBatchScenarios(world).largeReads()),
         new Scenario("ZK34", "MixedBatchAtFullTree", world -> new MixedBatchScenarios(world).fullGroup()),
         new Scenario("ZK35", "TreeRoundTrips", world -> new RoundTripScenario(world, USUAL).play()),
-        new Scenario("ZK36", "TreeRoundTripsWithLocalReads", world -> new RoundTripScenario(world, LOCAL_READS).play()));
+        new Scenario("ZK36", "TreeRoundTripsWithLocalReads", world -> new RoundTripScenario(world, LOCAL_READS).play()),
+        new Scenario("ZK37", "ManyMixedBatchesRepeated", world -> new MixedBatchScenarios(world).manyRepeated()),
+        new Scenario("ZK38", "OnlyWatchIsSetAgain", RoundTripScenario::onlyWatchIsSetAgain));
   }
 
   public static Scenario swarm() {
