@@ -34,6 +34,7 @@ final class BareGrpc {
     private final ByteBuffer request;
     private final boolean isUnary;
     private ByteBuffer receiving = prefix;
+    private boolean hasPrefix;
     private int windowChange;
 
     private Call(byte[] message, boolean isUnary) {
@@ -77,14 +78,16 @@ final class BareGrpc {
     private void receive(int length) throws IOException {
       for (int count; length > 0; length -= count) {
         count = Math.min(length, receiving.remaining());
-        in.readFully(receiving.array(), receiving.position(), count);
+        in.readFully(receiving.array(), receiving.arrayOffset() + receiving.position(), count);
         receiving.position(receiving.position() + count);
-        if (receiving == prefix && !prefix.hasRemaining()) {
+        if (!hasPrefix && !prefix.hasRemaining()) {
+          hasPrefix = true;
           receiving = ByteBuffer.allocate(prefix.getInt(1));
         }
         if (!receiving.hasRemaining()) {
           messages.add(receiving.array());
           receiving = prefix.clear();
+          hasPrefix = false;
         }
       }
     }
@@ -120,7 +123,7 @@ final class BareGrpc {
     if (type == DATA) {
       onData(calls.get(id), length);
     } else {
-      onControl(type, flags, id, ByteBuffer.wrap(in.readNBytes(length)));
+      onControl(type, flags, id, in.readNBytes(length));
     }
     out.flush();
   }
@@ -138,7 +141,8 @@ final class BareGrpc {
     }
   }
 
-  private void onControl(int type, int flags, int id, ByteBuffer payload) throws IOException {
+  private void onControl(int type, int flags, int id, byte[] bytes) throws IOException {
+    ByteBuffer payload = ByteBuffer.wrap(bytes);
     if (type == HEADERS) {
       onHeaders(flags, id, payload);
     } else if (type == RST_STREAM) {
@@ -148,7 +152,7 @@ final class BareGrpc {
     } else if (type == WINDOW_UPDATE && calls.containsKey(id)) {
       calls.get(id).windowChange += payload.getInt();
     } else if (type == PING) {
-      writeFrame(PING, ACK, 0, payload.array());
+      writeFrame(PING, ACK, 0, bytes);
     } else if (type == SETTINGS && flags != ACK) {
       onSettings(payload);
     } else if (type == GOAWAY) {

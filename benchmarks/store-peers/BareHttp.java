@@ -31,9 +31,9 @@ final class BareHttp {
   int head() throws IOException {
     String status = line();
     int length = -1;
-    for (String header; !(header = line().toLowerCase(Locale.ROOT)).isEmpty();) {
-      if (header.startsWith("content-length:")) {
-        length = Integer.parseInt(header.split(":")[1].strip());
+    for (String header = line(); !header.isEmpty(); header = line()) {
+      if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
+        length = Integer.parseInt(header.split(":", 2)[1].strip());
       }
     }
     if (!status.startsWith("HTTP/1.1 200")) {
@@ -56,7 +56,7 @@ final class BareHttp {
       return text(bytes);
     }
     StringJoiner chunks = new StringJoiner("");
-    for (String chunk; !(chunk = chunk()).isEmpty();) {
+    for (String chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {
       chunks.add(chunk);
     }
     return chunks.toString();

@@ -104,7 +104,7 @@ final class ZoneEtcd {
   private void bulk() throws Exception {
     List<PutRequest> puts = IntStream.range(0, ZoneRow.BULK_PUTS)
         .mapToObj(i -> putOf(ZoneRow.key("bulk", i), random(ZoneRow.BULK_VALUE_BYTES)).build()).toList();
-    run.repeat(() -> {
+    run.repeatBurst(() -> {
       long expected = revision + puts.size();
       for (CodedInputStream response : run.time(() -> callAll("KV/Put", puts))) {
         revision = Math.max(revision, revisionOf(response));

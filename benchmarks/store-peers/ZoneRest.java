@@ -103,7 +103,7 @@ final class ZoneRest {
     while (connections.size() < ZoneRow.BULK_PUTS) {
       connections.add(new BareHttp(run.connect(PORT)));
     }
-    run.repeat(() -> run.time(() -> {
+    run.repeatBurst(() -> run.time(() -> {
       for (int i = 0; i < connections.size(); i++) {
         connections.get(i).send("PUT", ZoneRow.key("/v1/kv/bulk", i), Map.of(), large);
       }

@@ -3,6 +3,7 @@ import module java.base;
 /** One measurement of a row at one host. */
 final class ZoneRun {
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final Duration BURST_PAUSE = Duration.ofMillis(700);
 
   /** Calls {@link #time} once, and checks the result afterwards. */
   interface Operation {
@@ -59,6 +60,14 @@ final class ZoneRun {
     repeat(operation, duration, minOperations);
     bytes = delayedBytes() - bytesBefore;
     Collections.sort(millis);
+  }
+
+  /** Without the pause, the row would measure how fast one disk takes the flushes and compactions of three servers. */
+  void repeatBurst(Operation operation) throws Exception {
+    repeat(() -> {
+      Thread.sleep(BURST_PAUSE);
+      operation.run();
+    });
   }
 
   <T> T time(Callable<T> call) throws Exception {

@@ -23,6 +23,10 @@ final class ZoneS3 {
     key.load(new StringReader(Files.readString(credentials)));
     signer = new RequestSigner(
         new ClientKey(key.getProperty("aws_access_key_id"), key.getProperty("aws_secret_access_key")), "us-east-1");
+    createBucketOnce();
+  }
+
+  private void createBucketOnce() throws Exception {
     if (!hasBucket) {
       signed("PUT", BUCKET, "").call();
       hasBucket = true;

@@ -2,7 +2,8 @@ import module java.base;
 
 /** The client of {@code benchmarks/zones}, for one system. It prints a line for each measurement, from which the script makes the tables. */
 final class Zones {
-  private static final Duration TURN = Duration.ofMillis(250);
+  private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
+  private static final Duration LEAD_IN = Duration.ofMillis(250);
   private static final int MIN_OPERATIONS = 5;
   private static final int ATTEMPTS = 3;
   private static final Map<String, String> GROUPS = Map.of("etcd", "flotilla-etcd_1", "zookeeper", "zk_1", "rest", "g1", "s3", "files_1");
@@ -17,9 +18,9 @@ final class Zones {
     Map<String, ZoneRow> all = Stream.of(ZoneEtcd.ROWS, ZoneZooKeeper.ROWS, ZoneRest.ROWS, ZoneS3.rows(work.resolve("s3-credentials")))
         .flatMap(List::stream).collect(Collectors.toMap(ZoneRow::name, row -> row));
     List<ZoneRow> rows = Stream.of(arguments[2].split(",")).map(all::get).toList();
-    String[] places = arguments[4].split(",");
+    String[] places = arguments[4].split(",", -1);
     warmUp(rows, places, Duration.ofSeconds(Long.parseLong(arguments[5])));
-    for (String delay : arguments[3].split(",")) {
+    for (String delay : arguments[3].split(",", -1)) {
       setRoundTrip(delay);
       for (ZoneRow row : rows) {
         for (String place : places) {
@@ -30,19 +31,23 @@ final class Zones {
     System.exit(isIncomplete ? 1 : 0);
   }
 
-  /** Without a delay, the JIT compilers see many times as many operations. */
+  /** Without a delay, the JIT compilers see many times as many operations. All rows get the same time, however long their set-up takes. */
   private void warmUp(List<ZoneRow> rows, String[] places, Duration duration) throws Exception {
     setRoundTrip("0");
     Instant end = Instant.now().plus(duration);
     Instant nextReport = Instant.MIN;
-    for (int turn = 0; Instant.now().isBefore(end); turn++) {
+    Map<String, Long> spentNanos = new HashMap<>();
+    while (Instant.now().isBefore(end)) {
       if (Instant.now().isAfter(nextReport)) {
         System.err.printf("%s: warming up for another %d s%n", system, Instant.now().until(end).plusMillis(500).toSeconds());
         nextReport = Instant.now().plusSeconds(15);
       }
-      ZoneRow row = rows.get(turn % rows.size());
-      String place = places[turn / rows.size() % places.length];
-      new ZoneRun(hostAt(place, awaitLeader(row)), Duration.ZERO, TURN, 1).play(row);
+      ZoneRow row = Collections.min(rows, Comparator.comparing(each -> spentNanos.getOrDefault(each.name(), 0L)));
+      long startNanos = System.nanoTime();
+      for (String place : places) {
+        new ZoneRun(hostAt(place, awaitLeader(row)), Duration.ZERO, WARM_UP_TURN, 1).play(row);
+      }
+      spentNanos.merge(row.name(), System.nanoTime() - startNanos, Long::sum);
     }
   }
 
@@ -50,7 +55,7 @@ final class Zones {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int leader = awaitLeader(row);
       int host = hostAt(place, leader);
-      ZoneRun run = new ZoneRun(host, TURN, duration, MIN_OPERATIONS);
+      ZoneRun run = new ZoneRun(host, LEAD_IN, duration, MIN_OPERATIONS);
       if (!run.play(row)) {
         continue;
       }
@@ -76,7 +81,7 @@ final class Zones {
   private int awaitLeader(ZoneRow row) throws IOException, InterruptedException {
     for (Instant end = Instant.now().plusSeconds(60); Instant.now().isBefore(end); Thread.sleep(200)) {
       for (int host = 1; host <= 3; host++) {
-        if (leads(host, GROUPS.get(row.name().split("-")[0]))) {
+        if (leads(host, GROUPS.get(row.name().split("-", 2)[0]))) {
           return host;
         }
       }
