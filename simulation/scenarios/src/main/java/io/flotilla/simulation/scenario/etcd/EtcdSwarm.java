@@ -39,7 +39,7 @@ final class EtcdSwarm {
   EtcdSwarm(World world) {
     this.world = world;
     random = world.newRandom();
-    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d }"
+    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d, log-cache-size = %<d }"
         .formatted(10 + random.nextInt(100), random.nextInt(2) * 100_000);
     story = new EtcdStory(world, random.nextInt(4) > 0 ? EtcdStory.SMALL_PAGES : PageLimits.USUAL, config);
     leases = new LeaseClient(story);

@@ -44,7 +44,7 @@ final class FileSwarm {
   FileSwarm(World world) {
     this.world = world;
     random = world.newRandom();
-    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }, flotilla.files.chunk-size = %d KiB"
+    String config = "flotilla.raft { snapshot-after-entries = %d, log-cache-size = 0 }, flotilla.files.chunk-size = %d KiB"
         .formatted(10 + random.nextInt(100), random.nextInt(4) == 0 ? 400 : 1);
     List<String> zones = List.of("a", "b", "c").subList(random.nextInt(3), 3);
     story = new FileStory(world, Stage.REPLICATED.withNodes(3 + random.nextInt(3)).withZones(zones).withConfig(config)

@@ -34,7 +34,7 @@ final class VersionSwarm {
     random = world.newRandom();
     hasFastClock = random.nextInt(4) == 0;
     story = new FileStory(world, Stage.REPLICATED.withClockOfN2(hasFastClock ? Duration.ofDays(2) : Duration.ZERO)
-        .withConfig("flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }"
+        .withConfig("flotilla.raft { snapshot-after-entries = %d, log-cache-size = 0 }"
             .formatted(10 + random.nextInt(100))));
     laws = new VersionLaws(story);
     calls = new VersionCalls(story, laws.model, random);

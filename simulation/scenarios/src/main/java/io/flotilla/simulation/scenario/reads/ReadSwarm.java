@@ -41,7 +41,7 @@ public final class ReadSwarm {
   }
 
   private static Kind anyKind(RandomGenerator random) {
-    return random.nextInt(3) == 0 ? Kind.QUERY : Kind.values()[random.nextInt(Kind.values().length)];
+    return random.nextInt(3) == 0 ? Kind.QUERY : List.of(Kind.values()).get(random.nextInt(Kind.values().length));
   }
 
   private static void maybeReadAgain(Simulation group, Routers routers, PeerId peer) {
