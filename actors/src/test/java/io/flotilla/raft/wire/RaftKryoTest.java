@@ -59,7 +59,11 @@ class RaftKryoTest {
   @MethodSource("protocols")
   void everyRecordOfAProtocolHasAnExample(Class<?> protocol, List<?> examples) {
     assertThat(examples).extracting(Object::getClass).as("examples of %s", protocol)
-        .contains(Arrays.stream(protocol.getPermittedSubclasses()).toArray(Class<?>[]::new));
+        .contains(casesOf(protocol).toArray(Class<?>[]::new));
+  }
+
+  private static Stream<Class<?>> casesOf(Class<?> type) {
+    return type.isInterface() ? Arrays.stream(type.getPermittedSubclasses()).flatMap(RaftKryoTest::casesOf) : Stream.of(type);
   }
 
   private static Object read(byte[] bytes, Class<?> type) {
