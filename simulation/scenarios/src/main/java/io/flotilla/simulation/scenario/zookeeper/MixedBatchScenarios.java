@@ -55,8 +55,9 @@ final class MixedBatchScenarios {
     Node leader = story.leader();
     List<Call> calls = new ArrayList<>();
     gateway.pause();
+    client.send(story.set(PATH)); // The others wait for this write, and then leave together.
+    story.advance(1);
     for (SimulatedClient each : crowd) {
-      each.send(new Op.Sync(PATH));
       calls.add(each.send(story.set(PATH)));
       Collections.nCopies(16, new Op.GetData("/page", false)).forEach(each::send);
     }
@@ -64,7 +65,6 @@ final class MixedBatchScenarios {
     gateway.resume();
     story.expect(() -> calls.stream().anyMatch(call -> call.effect.isPresent()), "no batch is applied");
     world.network().cut(leader, gateway);
-    story.advance(300);
     leader.crash();
     calls.forEach(call -> story.expectAnswer(call, Wire.OK));
     story.end();
