@@ -38,8 +38,21 @@ final class WatchScenarios {
   void changeBetweenReadAndWatch() {
     for (Node gateway : gateways()) {
       story.call(story.connect(gateway), new Op.AddWatch(PATH, false));
+      overtakeRead(gateway);
       race(story.connect(gateway), new Op.GetData(PATH, true));
     }
+  }
+
+  /** The leader's answer to a read is slow, and the feed's page with a later write is not. */
+  private void overtakeRead(Node gateway) {
+    SimulatedClient watcher = story.connect(gateway);
+    Delay slow = Delay.micros(50_000, 60_000);
+    world.network().setConditions(story.leader(), gateway, new LinkConditions(slow, slow, 0, 0, 0, 0));
+    watcher.send(new Op.GetData(PATH, true));
+    story.advance(3);
+    world.network().setConditions(LinkConditions.RELIABLE);
+    story.call(writer, story.set(PATH));
+    story.end();
   }
 
   /** A persistent watch fires all the time, also while the reads of one-time watches are in progress. */
