@@ -57,7 +57,8 @@ public final class CacheScenarios {
         of("NC13", "RestoreWaitsForCaches", CacheScenarios::restore),
         of("NC14", "WritersGoBeforeCaches", CacheScenarios::writersFirst),
         of("NC15", "CacheLastsBesideOtherWrites", CacheScenarios::otherWrites),
-        of("NC16", "CacheOfAFullStore", "flotilla.raft.max-state-size = 64 KiB", CacheScenarios::fullStore));
+        of("NC16", "CacheOfAFullStore", "flotilla.raft.max-state-size = 64 KiB", CacheScenarios::fullStore),
+        of("NC17", "RenewedCacheHoldLasts", CacheScenarios::renewedHold));
   }
 
   private static Scenario of(String id, String title, Consumer<CacheStory> play) {
@@ -138,6 +139,15 @@ public final class CacheScenarios {
     story.put(IN_G1);
     client.resume();
     story.shards.advance(50);
+    story.read(client, IN_G1);
+  }
+
+  /** The client trusts its cache beyond the hold's first deadline, so the write must wait for the renewed one. */
+  private static void renewedHold(CacheStory story) {
+    CachingClient client = story.caching(IN_G1);
+    story.shards.advance(1_500);
+    client.abandonHold();
+    story.put(IN_G1);
     story.read(client, IN_G1);
   }
 
