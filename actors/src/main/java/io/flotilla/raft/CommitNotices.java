@@ -27,7 +27,7 @@ final class CommitNotices {
       return Step.to(state);
     }
     Step noted = Step.to(state.withLocalReads(state.localReads().withNoticesFor(ask.followerId(), nowNanos)));
-    boolean isNew = !hasAsked(state, ask.followerId(), nowNanos - LASTS_NANOS);
+    boolean isNew = !areWantedBy(state, ask.followerId(), nowNanos);
     return isNew && Reads.knowsWhatIsCommitted(state, leader) ? noted.and(noticeFor(state, ask.followerId())) : noted;
   }
 
@@ -35,11 +35,16 @@ final class CommitNotices {
   static Step send(RaftState state, long nowNanos) {
     Step step = Step.to(state);
     for (PeerId follower : Replication.leader(state).followers().keySet()) {
-      if (hasAsked(state, follower, nowNanos - LASTS_NANOS)) {
+      boolean commitsItself = Replication.leader(state).offers().covers(follower, state.commitIndex());
+      if (areWantedBy(state, follower, nowNanos) && !commitsItself) {
         step = step.and(noticeFor(state, follower));
       }
     }
     return step;
+  }
+
+  static boolean areWantedBy(RaftState state, PeerId follower, long nowNanos) {
+    return hasAsked(state, follower, nowNanos - LASTS_NANOS);
   }
 
   private static boolean hasAsked(RaftState state, PeerId follower, long sinceNanos) {

@@ -27,7 +27,9 @@ final class FollowerReads {
     List<LocalReads.Asked> asked = new ArrayList<>(state.localReads().asked());
     asked.replaceAll(read -> read.readId() == answer.readId()
         ? new LocalReads.Asked(read.readId(), read.askedNanos(), answer.readIndex()) : read);
-    return Following.onCommitted(withAsked(state, asked), answer.readIndex());
+    Step committed = Following.onCommitted(withAsked(state, asked), answer.commitIndex());
+    boolean isOffer = answer.readIndex() > answer.commitIndex();
+    return isOffer ? committed.then(next -> FollowerCommit.onOffer(next, answer.readIndex())) : committed;
   }
 
   /** Ends each step: serves the reads whose index is committed, and refuses those that would wait in vain. */

@@ -103,7 +103,7 @@ final class Following {
    * Raises {@code commitIndex}, but not beyond the entries that this message proved equal. Later entries in this log may be another leader's
    * (Figure 2).
    */
-  private static Step commit(RaftState state, long index) {
+  static Step commit(RaftState state, long index) {
     if (index <= state.commitIndex()) {
       return Step.to(state);
     }
@@ -118,9 +118,13 @@ final class Following {
   static Step onCommitted(RaftState state, long leaderCommit) {
     long heldIndex = Math.min(leaderCommit, state.log().lastIndex());
     boolean isProven = heldIndex > state.commitIndex() && state.log().termAt(heldIndex) == state.currentTerm();
-    boolean mayApply = state.role() instanceof Role.Follower && !isInstalling(state) && !state.isStalled();
     RaftState noticed = state.withLocalReads(state.localReads().withNoticed(leaderCommit));
-    return isProven && mayApply ? commit(noticed, heldIndex) : Step.to(noticed);
+    return isProven && mayApply(state) ? commit(noticed, heldIndex) : Step.to(noticed);
+  }
+
+  /** Whether this is a follower whose state machine takes entries. */
+  static boolean mayApply(RaftState state) {
+    return state.role() instanceof Role.Follower && !isInstalling(state) && !state.isStalled();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.flotilla.raft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** Everything that can happen to a replica, as seen by {@link RaftCore}. */
@@ -78,7 +79,15 @@ public sealed interface Input {
   record DeclareLost(SortedSet<String> nodes) implements Input {}
 
   /** A client's command. The core only returns {@code proposalId} to the caller. */
-  record Proposal(long proposalId, byte[] payload) {}
+  record Proposal(long proposalId, byte[] payload, Optional<Origin> origin) {
+    /** A command that only the leader answers. */
+    public Proposal(long proposalId, byte[] payload) {
+      this(proposalId, payload, Optional.empty());
+    }
+  }
+
+  /** The request of a node whose own replica may answer it. That replica gets the ids back in a {@link RaftMessage.Receipt}. */
+  record Origin(String node, long runId, long requestId) {}
 
   /** How the leader makes sure that a read misses no acknowledged write. */
   enum ReadMode {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param asked at a follower: the reads that wait for their index, or for its commit. The oldest is first
  * @param noticesAskedNanos when followers last asked for commit notices. A follower has only its own entry
- * @param noticedIndex at a follower: the highest read index or commit notice. These small messages can overtake a large append
+ * @param noticedIndex at a follower: the highest commit that a read index or a notice has named. These small messages can overtake a large append
  */
 public record LocalReads(List<Asked> asked, SortedMap<PeerId, Long> noticesAskedNanos, long noticedIndex) {
   /** {@code readIndex} is {@link #UNKNOWN} until the leader has answered. */

@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * <p>This class passes each input to its handler, compares terms first, and checks the invariants of a step. The handlers are in
  * {@link Elections}, {@link Following}, {@link Replication}, {@link Reads}, {@link FollowerReads}, {@link CommitNotices},
- * {@link MembershipChanges}, {@link Transfers}, {@link Resting} and {@link Stalls}.
+ * {@link FollowerCommit}, {@link MembershipChanges}, {@link Transfers}, {@link Resting} and {@link Stalls}.
  */
 public final class RaftCore {
   private RaftCore() {}
@@ -129,7 +129,7 @@ public final class RaftCore {
           new RaftMessage.VoteRefused(state.currentTerm(), state.self())));
       case RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _, RaftMessage.SnapshotChunkAccepted _, RaftMessage.TimeoutNow _,
           RaftMessage.VoteGranted _, RaftMessage.VoteRefused _, RaftMessage.PreVote _, RaftMessage.PreVoteGranted _,
-          RaftMessage.PreVoteRefused _, RaftMessage.ForReads _ -> Step.to(state);
+          RaftMessage.PreVoteRefused _, RaftMessage.ForReads _, RaftMessage.Offer _ -> Step.to(state);
     };
   }
 
@@ -148,6 +148,7 @@ public final class RaftCore {
       case RaftMessage.ReadIndex answer -> FollowerReads.onReadIndex(state, answer);
       case RaftMessage.AskCommitNotices ask -> CommitNotices.onAsk(state, ask, nowNanos);
       case RaftMessage.CommitNotice notice -> Following.onCommitted(state, notice.commitIndex());
+      case RaftMessage.Offer offer -> FollowerCommit.onOffer(state, offer.durableIndex());
       case RaftMessage.VoteRefused _ -> Step.to(state);
       case RaftMessage.PreVoteRefused _ -> Elections.onPreVoteRefused(state);
       case RaftMessage.PreVote _, RaftMessage.PreVoteGranted _ ->
@@ -173,7 +174,8 @@ public final class RaftCore {
           ? step.then(next -> onMessage(next, promise.message(), nowNanos))
           : step.and(promise);
     }
-    return step.then(next -> Replication.onPersisted(next, nowNanos));
+    return step.then(next -> Replication.onPersisted(next, nowNanos))
+        .then(next -> FollowerCommit.onPersisted(next, nowNanos));
   }
 
   private static Step onSnapshotSaved(RaftState state, Input.SnapshotSaved saved) {

@@ -33,6 +33,7 @@ public sealed interface RaftMessage {
       case ReadIndex index -> index.leaderId();
       case AskCommitNotices ask -> ask.followerId();
       case CommitNotice notice -> notice.leaderId();
+      case Offer offer -> offer.leaderId();
     };
   }
 
@@ -123,9 +124,9 @@ public sealed interface RaftMessage {
   @Since(5)
   record AskReadIndex(long term, PeerId followerId, long readId) implements ForReads {}
 
-  /** The read must see the entry at {@code readIndex}, which is committed and has this term. */
+  /** The read must see the entry at {@code readIndex}, which has this term. Above {@code commitIndex}, it counts as an {@link Offer}. */
   @Since(5)
-  record ReadIndex(long term, PeerId leaderId, long readId, long readIndex) implements ForReads {}
+  record ReadIndex(long term, PeerId leaderId, long readId, long readIndex, long commitIndex) implements ForReads {}
 
   /** The follower has queries that depend on how soon it learns of commits. */
   @Since(5)
@@ -134,4 +135,20 @@ public sealed interface RaftMessage {
   /** The entry at {@code commitIndex} is committed, and has this term. */
   @Since(5)
   record CommitNotice(long term, PeerId leaderId, long commitIndex) implements ForReads {}
+
+  /**
+   * The leader's log is on its disk up to {@code durableIndex}, and that entry has this term. The leader and the receiver are a quorum.
+   *
+   * @param receipts for the proposals of the receiver's node
+   */
+  @Since(5)
+  record Offer(long term, PeerId leaderId, long durableIndex, List<Receipt> receipts) implements RaftMessage {
+    public Offer {
+      receipts = List.copyOf(receipts);
+    }
+  }
+
+  /** The leader has appended this request's command at {@code index}, in the term of the offer. */
+  @Since(5)
+  record Receipt(long runId, long requestId, long index) {}
 }

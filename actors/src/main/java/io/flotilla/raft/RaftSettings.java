@@ -14,9 +14,10 @@ import java.time.Duration;
  * @param maxInFlightAppends the most unanswered AppendEntries for one follower
  * @param leaseDuration how long lease reads trust a confirmed leadership. The assumed clock drift is already subtracted. Less than
  *     {@code electionTimeoutMin}
+ * @param followerCommit whether this replica makes offers while it leads: see {@link FollowerCommit}
  */
 public record RaftSettings(Duration heartbeatInterval, Duration electionTimeoutMin, Duration electionTimeoutMax,
-    long maxAppendBytes, int maxAppendEntries, int maxInFlightAppends, Duration leaseDuration) {
+    long maxAppendBytes, int maxAppendEntries, int maxInFlightAppends, Duration leaseDuration, boolean followerCommit) {
   public RaftSettings {
     require(heartbeatInterval.isPositive(), "heartbeat-interval (%s) must be positive", heartbeatInterval);
     require(electionTimeoutMin.compareTo(heartbeatInterval.multipliedBy(2)) >= 0,
@@ -27,6 +28,12 @@ public record RaftSettings(Duration heartbeatInterval, Duration electionTimeoutM
         "the lease (%s) must be shorter than election-timeout-min (%s)", leaseDuration, electionTimeoutMin);
     require(maxAppendBytes > 0, "max-append-size (%s) must be positive", maxAppendBytes);
     require(maxAppendEntries > 0, "max-append-entries (%s) must be positive", maxAppendEntries);
+  }
+
+  /** With follower commit. */
+  public RaftSettings(Duration heartbeatInterval, Duration electionTimeoutMin, Duration electionTimeoutMax,
+      long maxAppendBytes, int maxAppendEntries, int maxInFlightAppends, Duration leaseDuration) {
+    this(heartbeatInterval, electionTimeoutMin, electionTimeoutMax, maxAppendBytes, maxAppendEntries, maxInFlightAppends, leaseDuration, true);
   }
 
   private static void require(boolean holds, String format, Object... values) {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  */
 public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Optional<PeerId> votedFor, EntryLog log,
     long commitIndex, long lastApplied, long snapshotIndex, long storedIndex, Writes writes, GroupTime time, CatchUpMark catchUpMark,
-    Set<String> lostNodes, Liveness liveness, LocalReads localReads, Role role) {
+    Set<String> lostNodes, Liveness liveness, LocalReads localReads, ReceivedOffer offer, Role role) {
   public RaftState {
     check(lastApplied <= commitIndex, "lastApplied %d <= commitIndex %d", lastApplied, commitIndex);
     check(commitIndex <= log.lastIndex(), "commitIndex %d <= lastIndex %d", commitIndex, log.lastIndex());
@@ -47,7 +47,7 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
       long snapshotIndex, long storedIndex) {
     return new RaftState(self, settings, currentTerm, votedFor, log, log.baseIndex(), log.baseIndex(), snapshotIndex,
         storedIndex, Writes.none(log.lastIndex()), new GroupTime(log.lastTimeMillis(), 0), CatchUpMark.UNKNOWN, Set.of(),
-        Liveness.AT_START, LocalReads.NONE, Role.Follower.of(Optional.empty()));
+        Liveness.AT_START, LocalReads.NONE, ReceivedOffer.NONE, Role.Follower.of(Optional.empty()));
   }
 
   /** The leader, if this replica knows it. */
@@ -90,32 +90,32 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
 
   RaftState withTerm(long term, Optional<PeerId> vote) {
     return new RaftState(self, settings, term, vote, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, localReads, role);
+        writes, time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withLog(EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, localReads, role);
+        writes, time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withCommitIndex(long index) {
     return new RaftState(self, settings, currentTerm, votedFor, log, index, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, localReads, role);
+        writes, time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withLastApplied(long index) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, index, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, localReads, role);
+        writes, time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withWrites(Writes newWrites) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        newWrites, time, catchUpMark, lostNodes, liveness, localReads, role);
+        newWrites, time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withTime(GroupTime newTime) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, newTime, catchUpMark, lostNodes, liveness, localReads, role);
+        writes, newTime, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
   /** Drops old entries from memory if they take too much. They can still be read from disk. */
@@ -127,27 +127,32 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   /** Updates the catch-up mark, because the leader has committed up to {@code index}. Does not change {@code commitIndex}. */
   RaftState withCatchUpMark(long index, long nowNanos) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex, writes, time,
-        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), lostNodes, liveness, localReads, role);
+        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), lostNodes, liveness, localReads, offer, role);
   }
 
   RaftState withLostNodes(Set<String> nodes) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, nodes, liveness, localReads, role);
+        writes, time, catchUpMark, nodes, liveness, localReads, offer, role);
   }
 
   RaftState withLiveness(Liveness newLiveness) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, newLiveness, localReads, role);
+        writes, time, catchUpMark, lostNodes, newLiveness, localReads, offer, role);
   }
 
   RaftState withLocalReads(LocalReads reads) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, reads, role);
+        writes, time, catchUpMark, lostNodes, liveness, reads, offer, role);
+  }
+
+  RaftState withOffer(ReceivedOffer newOffer) {
+    return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, lostNodes, liveness, localReads, newOffer, role);
   }
 
   RaftState withRole(Role newRole) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, lostNodes, liveness, localReads, newRole);
+        writes, time, catchUpMark, lostNodes, liveness, localReads, offer, newRole);
   }
 
   /**
@@ -159,6 +164,6 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   RaftState withSnapshot(long lastIncludedIndex, long newStoredIndex, EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, Math.max(commitIndex, lastIncludedIndex),
         Math.max(lastApplied, lastIncludedIndex), lastIncludedIndex, newStoredIndex,
-        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, lostNodes, liveness, localReads, role);
+        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 }

@@ -14,17 +14,21 @@ import java.util.stream.Stream;
  * @param quickestNanos the shortest time that a round of this term has taken, which is about one round trip
  * @param open the rounds that are not confirmed yet, the oldest first. A round without reads is replaced by the next one
  * @param waiting the reads for the next round
+ * @param held the reads that are confirmed, and wait for the commit of an offer
  * @param leaseForfeited a successor was told to campaign despite the lease, so there are no lease reads for the rest of the term (thesis
  *     §6.4.1)
  */
 public record ReadRounds(long round, long roundStartedNanos, Optional<Long> confirmedNanos, long quickestNanos, List<Round> open,
-    List<Reader> waiting, boolean leaseForfeited) {
+    List<Pending> waiting, List<Pending> held, boolean leaseForfeited) {
   /** A read of the leader itself, or of a follower. */
   public record Reader(PeerId replica, long readId) {}
 
-  public record Round(long number, long startedNanos, List<Reader> readers) {}
+  /** {@code offeredIndex} is the highest offer at the read's arrival. No client can have seen a later offer before the read. */
+  public record Pending(Reader reader, long offeredIndex) {}
 
-  static final ReadRounds NONE = new ReadRounds(0, 0, Optional.empty(), Long.MAX_VALUE, List.of(), List.of(), false);
+  public record Round(long number, long startedNanos, List<Pending> readers) {}
+
+  static final ReadRounds NONE = new ReadRounds(0, 0, Optional.empty(), Long.MAX_VALUE, List.of(), List.of(), List.of(), false);
 
   private static final long NANOS_PER_ROUND = 1_000_000;
   private static final int MAX_OPEN_ROUNDS = 32;
@@ -32,6 +36,7 @@ public record ReadRounds(long round, long roundStartedNanos, Optional<Long> conf
   public ReadRounds {
     open = List.copyOf(open);
     waiting = List.copyOf(waiting);
+    held = List.copyOf(held);
   }
 
   /** Whether reads wait for a round that has started. */
@@ -52,20 +57,20 @@ public record ReadRounds(long round, long roundStartedNanos, Optional<Long> conf
 
   /** All reads that have no answer yet. */
   List<Reader> readers() {
-    return Stream.concat(open.stream().flatMap(started -> started.readers().stream()), waiting.stream()).toList();
+    return Stream.concat(open.stream().map(Round::readers), Stream.of(waiting, held)).flatMap(List::stream).map(Pending::reader).toList();
   }
 
-  ReadRounds withWaiting(Reader reader) {
-    List<Reader> more = new ArrayList<>(waiting);
-    more.add(reader);
-    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, more, leaseForfeited);
+  ReadRounds withWaiting(Pending read) {
+    List<Pending> more = new ArrayList<>(waiting);
+    more.add(read);
+    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, more, held, leaseForfeited);
   }
 
   /** Starts the next round. It serves the waiting reads if {@code serves}. */
   ReadRounds next(boolean serves, long nowNanos) {
     List<Round> rounds = new ArrayList<>(isServing() ? open : List.of());
     rounds.add(new Round(round + 1, nowNanos, serves ? waiting : List.of()));
-    return new ReadRounds(round + 1, nowNanos, confirmedNanos, quickestNanos, rounds, serves ? List.of() : waiting, leaseForfeited);
+    return new ReadRounds(round + 1, nowNanos, confirmedNanos, quickestNanos, rounds, serves ? List.of() : waiting, held, leaseForfeited);
   }
 
   /** A majority has answered the oldest open round. A leader that confirms it alone learns nothing about the network. */
@@ -73,10 +78,14 @@ public record ReadRounds(long round, long roundStartedNanos, Optional<Long> conf
     long startedNanos = open.getFirst().startedNanos();
     long quickest = nowNanos > startedNanos ? Math.min(quickestNanos, nowNanos - startedNanos) : quickestNanos;
     return new ReadRounds(round, roundStartedNanos, Optional.of(startedNanos), quickest, open.subList(1, open.size()), waiting,
-        leaseForfeited);
+        held, leaseForfeited);
+  }
+
+  ReadRounds withHeld(List<Pending> reads) {
+    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, waiting, reads, leaseForfeited);
   }
 
   ReadRounds withoutLease() {
-    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, waiting, true);
+    return new ReadRounds(round, roundStartedNanos, confirmedNanos, quickestNanos, open, waiting, held, true);
   }
 }

@@ -1,5 +1,7 @@
 package io.flotilla.raft;
 
+import io.flotilla.raft.ReadRounds.Pending;
+import io.flotilla.raft.ReadRounds.Reader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,10 +21,16 @@ final class Reads {
     if (!(state.role() instanceof Role.Leader leader)) {
       return FollowerReads.onRead(state, read, nowNanos);
     }
-    if (read.mode() == Input.ReadMode.LEASE && holdsLease(state, leader, nowNanos)) {
-      return Step.to(state, new Effect.ReadReady(List.of(read.readId()), state.commitIndex()));
+    Pending pending = arrival(leader, state.self(), read.readId());
+    if (read.mode() != Input.ReadMode.LEASE) {
+      return awaitRound(state, pending, nowNanos);
     }
-    return awaitRound(state, leader, new ReadRounds.Reader(state.self(), read.readId()), nowNanos);
+    RaftState noted = state.withRole(leader.withOffers(leader.offers().withLeaseRead(nowNanos)));
+    return holdsLease(state, leader, nowNanos) ? serve(noted, List.of(pending)) : awaitRound(noted, pending, nowNanos);
+  }
+
+  private static Pending arrival(Role.Leader leader, PeerId replica, long readId) {
+    return new Pending(new Reader(replica, readId), leader.offers().highestIndex());
   }
 
   /**
@@ -33,16 +41,22 @@ final class Reads {
     if (!(state.role() instanceof Role.Leader leader) || !leader.followers().containsKey(ask.followerId())) {
       return Step.to(state);
     }
-    ReadRounds.Reader reader = new ReadRounds.Reader(ask.followerId(), ask.readId());
+    if (leader.reads().waiting().size() + leader.reads().held().size() >= MAX_WAITING) {
+      return Step.to(state);
+    }
+    Pending pending = arrival(leader, ask.followerId(), ask.readId());
     boolean areQuorum = state.hasQuorum(peer -> peer.equals(state.self()) || peer.equals(ask.followerId()));
     if (areQuorum && knowsWhatIsCommitted(state, leader)) {
-      return serve(state, List.of(reader));
+      return FollowerCommit.mayOffer(state, ask.followerId(), pending.offeredIndex(), nowNanos)
+          ? Step.to(state, answer(state, pending.reader(), pending.offeredIndex())) // The follower commits it by itself.
+          : serve(state, List.of(pending));
     }
-    return leader.reads().waiting().size() < MAX_WAITING ? awaitRound(state, leader, reader, nowNanos) : Step.to(state);
+    return awaitRound(state, pending, nowNanos);
   }
 
-  private static Step awaitRound(RaftState state, Role.Leader leader, ReadRounds.Reader reader, long nowNanos) {
-    return maybeBeginRound(state.withRole(leader.withReads(leader.reads().withWaiting(reader))), nowNanos);
+  private static Step awaitRound(RaftState state, Pending read, long nowNanos) {
+    Role.Leader leader = Replication.leader(state);
+    return maybeBeginRound(state.withRole(leader.withReads(leader.reads().withWaiting(read))), nowNanos);
   }
 
   private static boolean holdsLease(RaftState state, Role.Leader leader, long nowNanos) {
@@ -131,22 +145,44 @@ final class Reads {
     return state.hasQuorum(peer -> peer.equals(state.self()) || leader.followers().get(peer).acknowledgedRound() >= round);
   }
 
-  private static Step serve(RaftState state, List<ReadRounds.Reader> readers) {
+  /** The leader has committed more, perhaps an offer that reads wait for. */
+  static Step onCommitted(RaftState state) {
+    Role.Leader leader = Replication.leader(state);
+    List<Pending> held = leader.reads().held();
+    return held.isEmpty() ? Step.to(state) : serve(state.withRole(leader.withReads(leader.reads().withHeld(List.of()))), held);
+  }
+
+  /** Serves confirmed reads. One that follows an offer waits for its commit. Otherwise it could miss a write that a follower has answered. */
+  private static Step serve(RaftState state, List<Pending> reads) {
     long readIndex = state.commitIndex();
     List<Effect> effects = new ArrayList<>();
     List<Long> own = new ArrayList<>();
-    for (ReadRounds.Reader reader : readers) {
-      if (reader.replica().equals(state.self())) {
-        own.add(reader.readId());
+    List<Pending> early = new ArrayList<>();
+    for (Pending read : reads) {
+      if (read.offeredIndex() > readIndex) {
+        early.add(read);
+      } else if (read.reader().replica().equals(state.self())) {
+        own.add(read.reader().readId());
       } else {
-        effects.add(new Effect.Send(reader.replica(),
-            new RaftMessage.ReadIndex(state.currentTerm(), state.self(), reader.readId(), readIndex)));
+        effects.add(answer(state, read.reader(), readIndex));
       }
     }
     if (!own.isEmpty()) {
       effects.add(new Effect.ReadReady(own, readIndex));
     }
-    return new Step(state, effects);
+    return new Step(early.isEmpty() ? state : hold(state, early), effects);
+  }
+
+  private static RaftState hold(RaftState state, List<Pending> reads) {
+    Role.Leader leader = Replication.leader(state);
+    List<Pending> held = new ArrayList<>(leader.reads().held());
+    held.addAll(reads);
+    return state.withRole(leader.withReads(leader.reads().withHeld(held)));
+  }
+
+  private static Effect answer(RaftState state, Reader reader, long readIndex) {
+    return new Effect.Send(reader.replica(),
+        new RaftMessage.ReadIndex(state.currentTerm(), state.self(), reader.readId(), readIndex, state.commitIndex()));
   }
 
   /**

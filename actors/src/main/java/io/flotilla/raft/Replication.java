@@ -33,7 +33,7 @@ final class Replication {
       entries.add(new LogEntry.Command(firstIndex + entries.size(), state.currentTerm(), time.millis(), proposal.payload()));
     }
     return Step.to(state.withTime(time), new Effect.Accepted(propose.proposals(), firstIndex, state.currentTerm()))
-        .then(next -> append(next, entries, nowNanos));
+        .then(next -> append(FollowerCommit.withAccepted(next, propose.proposals(), firstIndex), entries, nowNanos));
   }
 
   /** Appends to the leader's log. The leader writes to its disk and sends to its followers at the same time (thesis §10.2.1). */
@@ -340,6 +340,7 @@ final class Replication {
     }
     List<LogEntry> entries = state.log().entries(state.commitIndex() + 1, index);
     return CommitNotices.send(state.withCommitIndex(index), nowNanos).and(new Effect.ApplyCommitted(entries))
+        .then(Reads::onCommitted)
         .then(next -> Reads.maybeBeginRound(next, nowNanos))
         .then(next -> MembershipChanges.advance(next, nowNanos));
   }

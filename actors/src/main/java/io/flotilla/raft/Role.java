@@ -105,7 +105,7 @@ public sealed interface Role {
    * @param witnessFeed used only while a follower is a witness
    */
   record Leader(long termStartIndex, SortedMap<PeerId, Progress> followers, ReadRounds reads,
-      Optional<MembershipChange> change, Optional<Transfer> transfer, WitnessFeed witnessFeed) implements Role {
+      Optional<MembershipChange> change, Optional<Transfer> transfer, WitnessFeed witnessFeed, Offers offers) implements Role {
     public Leader {
       followers = Collections.unmodifiableSortedMap(followers);
     }
@@ -120,7 +120,7 @@ public sealed interface Role {
     }
 
     Leader withWitnessFeed(WitnessFeed newFeed) {
-      return new Leader(termStartIndex, followers, reads, change, transfer, newFeed);
+      return new Leader(termStartIndex, followers, reads, change, transfer, newFeed, offers);
     }
 
     Leader withFollower(PeerId peer, Progress progress) {
@@ -130,19 +130,23 @@ public sealed interface Role {
     }
 
     Leader withFollowers(SortedMap<PeerId, Progress> newFollowers) {
-      return new Leader(termStartIndex, newFollowers, reads, change, transfer, witnessFeed);
+      return new Leader(termStartIndex, newFollowers, reads, change, transfer, witnessFeed, offers);
     }
 
     Leader withReads(ReadRounds newReads) {
-      return new Leader(termStartIndex, followers, newReads, change, transfer, witnessFeed);
+      return new Leader(termStartIndex, followers, newReads, change, transfer, witnessFeed, offers);
+    }
+
+    Leader withOffers(Offers newOffers) {
+      return new Leader(termStartIndex, followers, reads, change, transfer, witnessFeed, newOffers);
     }
 
     Leader withChange(Optional<MembershipChange> newChange) {
-      return new Leader(termStartIndex, followers, reads, newChange, transfer, witnessFeed);
+      return new Leader(termStartIndex, followers, reads, newChange, transfer, witnessFeed, offers);
     }
 
     Leader withTransfer(Optional<Transfer> newTransfer) {
-      return new Leader(termStartIndex, followers, reads, change, newTransfer, witnessFeed);
+      return new Leader(termStartIndex, followers, reads, change, newTransfer, witnessFeed, offers);
     }
   }
 

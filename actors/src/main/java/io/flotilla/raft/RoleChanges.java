@@ -111,7 +111,7 @@ final class RoleChanges {
     }
     boolean byTransfer = Elections.candidacyOf(state.role()).filter(Role.Candidate::leadershipTransfer).isPresent();
     Role.Leader leader = new Role.Leader(nextIndex, followers, ReadRounds.NONE, Optional.empty(), Optional.empty(),
-        WitnessFeed.first(nextIndex, byTransfer, nowNanos));
+        WitnessFeed.first(nextIndex, byTransfer, nowNanos), Offers.NONE);
     // The log may end with an earlier leader's command that is later than any time this server has heard.
     GroupTime time = new GroupTime(Math.max(state.time().millis(), state.log().lastTimeMillis()), nowNanos);
     return Step.to(state.withRole(leader).withTime(time), new Effect.CancelTimer(Timer.ELECTION),

@@ -67,7 +67,7 @@ public enum RoleReason {
       case RaftMessage.AppendEntries _, RaftMessage.InstallSnapshot _ -> LEADER_FOUND;
       case RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _, RaftMessage.SnapshotChunkAccepted _,
           RaftMessage.TimeoutNow _, RaftMessage.VoteGranted _, RaftMessage.VoteRefused _, RaftMessage.PreVoteGranted _,
-          RaftMessage.PreVoteRefused _, RaftMessage.ForReads _ -> HIGHER_TERM;
+          RaftMessage.PreVoteRefused _, RaftMessage.ForReads _, RaftMessage.Offer _ -> HIGHER_TERM;
     };
   }
 }

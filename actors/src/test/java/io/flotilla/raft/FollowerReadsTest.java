@@ -40,7 +40,7 @@ class FollowerReadsTest {
   void theLeaderAnswersAtOnceOnlyIfAllRulesHold(long term, String asker, boolean hasCommitted, boolean answers) {
     Step asked = receive(hasCommitted ? leading : leader(2, "1"), new RaftMessage.AskReadIndex(term, PeerId.of(asker), 7));
 
-    assertThat(sent(asked)).isEqualTo(answers ? List.of(new RaftMessage.ReadIndex(2, SELF, 7, 2)) : List.of());
+    assertThat(sent(asked)).isEqualTo(answers ? List.of(new RaftMessage.ReadIndex(2, SELF, 7, 2, 2)) : List.of());
   }
 
   @Test
@@ -53,7 +53,7 @@ class FollowerReadsTest {
   @ParameterizedTest(name = "with the log {0}, index 2 for read {1} commits {2}")
   @CsvSource({"1 2, 7, 2, true", "1 2 2, 7, 2, true", "1 2, 8, 2, false", "2, 7, 1, false", "1 1, 7, 0, false"})
   void aFollowerServesOnceItHasCommittedTheIndexOfThatRead(String terms, long readId, long commitIndex, boolean serves) {
-    Step answered = receive(step(following(terms), READ).next(), new RaftMessage.ReadIndex(2, N2, readId, 2));
+    Step answered = receive(step(following(terms), READ).next(), new RaftMessage.ReadIndex(2, N2, readId, 2, 2));
 
     assertThat(answered.next().commitIndex()).isEqualTo(commitIndex);
     assertThat(answered.effects().stream().anyMatch(Effect.ReadReady.class::isInstance)).isEqualTo(serves);

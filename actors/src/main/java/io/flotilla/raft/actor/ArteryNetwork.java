@@ -64,7 +64,7 @@ public final class ArteryNetwork implements Network {
       case RaftMessage.AppendEntries append -> LogEntry.sizeOf(append.entries()) > maxOrdinaryBytes;
       case RaftMessage.PreVote _, RaftMessage.PreVoteGranted _, RaftMessage.PreVoteRefused _, RaftMessage.RequestVote _,
           RaftMessage.VoteGranted _, RaftMessage.VoteRefused _, RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _,
-          RaftMessage.SnapshotChunkAccepted _, RaftMessage.TimeoutNow _, RaftMessage.ForReads _ -> false;
+          RaftMessage.SnapshotChunkAccepted _, RaftMessage.TimeoutNow _, RaftMessage.ForReads _, RaftMessage.Offer _ -> false;
     };
   }
 }

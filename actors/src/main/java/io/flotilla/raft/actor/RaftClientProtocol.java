@@ -32,6 +32,36 @@ public final class RaftClientProtocol {
     record Propose(long requestId, byte[] command, boolean reclaims) implements Request {}
 
     /**
+     * A command of a node that has a follower of the group. The leader replies as to a {@link Propose}. If the node has sent
+     * {@link AnswerEarly} to its follower, that one may also reply, and usually does so a round trip earlier.
+     */
+    @Since(5)
+    record ProposeFrom(Propose propose, String node, long runId) implements Request {
+      @Override
+      public long requestId() {
+        return propose.requestId();
+      }
+    }
+
+    /**
+     * Asks a replica on the sender's own node to answer the sender's {@link ProposeFrom} requests. The replica forgets this when
+     * it restarts, so repeat it. The reply is that to {@link AskWhetherLeader}.
+     *
+     * @param runId random for each run of the sender. Otherwise a late offer could answer a request that reuses an id
+     */
+    @Since(5)
+    record AnswerEarly(long requestId, long runId) implements Request {
+      /** Turns a request's id into the id of its early reply, and back. A request's id must not be negative. */
+      public static long flip(long id) {
+        return ~id;
+      }
+
+      public static boolean isEarly(Reply reply) {
+        return reply.requestId() < 0;
+      }
+    }
+
+    /**
      * A query.
      *
      * @param waitMillis if the state machine says "not yet", it is asked again after each change. After this time, the reply is

@@ -112,7 +112,7 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
     Duration lease = Duration.ofNanos((long) (electionTimeoutMin.toNanos() * (1 - drift)) - 1);
     return new RaftSettings(reader.duration("heartbeat-interval"), electionTimeoutMin, reader.duration("election-timeout-max"),
         reader.size("max-append-size", 1, GIB), reader.integer("max-append-entries", 1, Integer.MAX_VALUE), MAX_IN_FLIGHT_APPENDS,
-        lease);
+        lease, reader.isOn("follower-commit"));
   }
 
   private static long maxStateBytes(SettingsReader reader) {

@@ -103,6 +103,7 @@ public final class RaftPeer {
   private final TimerScheduler<Command> timers;
   private final WriteQueue writeQueue;
   private final WaitingProposals proposals = new WaitingProposals();
+  private final EarlyAnswers earlyAnswers = new EarlyAnswers();
   private final WaitingReads reads;
   private final NodeBudget.Share budget;
   private final Admission admission;
@@ -209,6 +210,9 @@ public final class RaftPeer {
       return Behaviors.same();
     }
     monitor.onHeard(received.message().from(), received.hasRoom());
+    if (received.message() instanceof RaftMessage.Offer offer) {
+      earlyAnswers.onOffer(offer);
+    }
     RaftState next = step(state, new Input.Received(pushBack.filter(received.message())));
     return isContradicted ? awaitingQuarantine() : running(next);
   }
@@ -293,7 +297,8 @@ public final class RaftPeer {
     handedOverIndex = entries.getLast().index();
     snapshotCycle.onCommitted(entries);
     pushBack.onCommitted(entries);
-    machine.tell(new StateMachineActor.Apply(entries, proposals.onCommitted(entries)));
+    List<StateMachineActor.WaitingProposal> own = proposals.onCommitted(entries);
+    machine.tell(new StateMachineActor.Apply(entries, own.isEmpty() ? earlyAnswers.onCommitted(entries) : own));
   }
 
   /**
@@ -372,21 +377,30 @@ public final class RaftPeer {
     ArrivedReads arrived = new ArrivedReads(state, reads.unanswered(), replyTo, atOnce);
     for (Request request : requests.requests()) {
       switch (request) {
-        case Request.AskWhetherLeader ask -> atOnce.add(replyTo, leadership(state, ask));
-        case Request.Propose propose -> {
-          Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes());
-          if (refusal.isPresent()) {
-            atOnce.add(replyTo, refusal.get());
-          } else {
-            proposed.add(proposals.submit(propose, replyTo));
-          }
+        case Request.AskWhetherLeader _ -> atOnce.add(replyTo, leadership(state, request));
+        case Request.AnswerEarly ask -> {
+          earlyAnswers.onAsked(ask, replyTo);
+          atOnce.add(replyTo, leadership(state, request));
         }
+        case Request.Propose propose -> admit(state, propose, Optional.empty(), replyTo, atOnce).ifPresent(proposed::add);
+        case Request.ProposeFrom(var propose, var node, var runId) ->
+            admit(state, propose, Optional.of(new Input.Origin(node, runId, propose.requestId())), replyTo, atOnce).ifPresent(proposed::add);
         case Request.Read read -> arrived.add(read);
         case Request.IndexedRead read -> arrived.add(read);
       }
     }
     atOnce.send();
     return running(onReads(proposed.isEmpty() ? state : step(state, new Input.Propose(proposed)), arrived));
+  }
+
+  private Optional<Input.Proposal> admit(RaftState state, Request.Propose propose, Optional<Input.Origin> origin,
+      ActorRef<Replies> replyTo, ReplyBatches refusals) {
+    Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes());
+    if (refusal.isPresent()) {
+      refusals.add(replyTo, refusal.get());
+      return Optional.empty();
+    }
+    return Optional.of(proposals.submit(propose, origin, replyTo));
   }
 
   private RaftState onReads(RaftState state, ArrivedReads arrived) {
@@ -401,7 +415,7 @@ public final class RaftPeer {
   }
 
   /** During a leadership transfer the leader refuses commands, so it does not report itself as the leader. */
-  private static Reply leadership(RaftState state, Request.AskWhetherLeader ask) {
+  private static Reply leadership(RaftState state, Request ask) {
     return state.role() instanceof Role.Leader leader && leader.transfer().isEmpty()
         ? new Reply.Leads(ask.requestId(), state.currentTerm()) : new Reply.NotLeader(ask.requestId());
   }

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -46,11 +47,11 @@ final class WaitingProposals {
     return (long) propose.command().length + LogEntry.OVERHEAD_BYTES;
   }
 
-  Input.Proposal submit(Request.Propose propose, ActorRef<Replies> replyTo) {
+  Input.Proposal submit(Request.Propose propose, Optional<Input.Origin> origin, ActorRef<Replies> replyTo) {
     long proposalId = nextProposalId++;
     submitted.put(proposalId, new Waiting(propose.requestId(), replyTo, costOf(propose)));
     inFlightBytes += costOf(propose);
-    return new Input.Proposal(proposalId, propose.command());
+    return new Input.Proposal(proposalId, propose.command(), origin);
   }
 
   void onAccepted(Effect.Accepted effect) {

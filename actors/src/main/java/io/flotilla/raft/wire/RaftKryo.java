@@ -42,7 +42,7 @@ public final class RaftKryo implements KryoModule {
       ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
       RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
       Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class, RaftPeer.DeclareLost.class,
-      RaftMessage.AskCommitNotices.class) {};
+      RaftMessage.AskCommitNotices.class, Request.AnswerEarly.class) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {
@@ -50,6 +50,7 @@ public final class RaftKryo implements KryoModule {
     registerRequests(kryo, ActorRefResolver.get(Adapter.toTyped(system)));
     registerReplies(kryo);
     registerFollowerReads(kryo);
+    registerFollowerCommit(kryo);
     others.register(kryo, system);
   }
 
@@ -157,8 +158,9 @@ public final class RaftKryo implements KryoModule {
           peer(out, it.leaderId());
           number(out, it.readId());
           number(out, it.readIndex());
+          number(out, it.commitIndex());
         },
-        (_, in) -> new RaftMessage.ReadIndex(number(in), peer(in), number(in), number(in)));
+        (_, in) -> new RaftMessage.ReadIndex(number(in), peer(in), number(in), number(in), number(in)));
     add(kryo, 207, RaftMessage.CommitNotice.class,
         (_, out, it) -> {
           number(out, it.term());
@@ -173,6 +175,31 @@ public final class RaftKryo implements KryoModule {
           out.writeBoolean(it.isLocal());
         },
         (k, in) -> new Request.IndexedRead(k.readObject(in, Request.Read.class), number(in), in.readBoolean()));
+  }
+
+  private static void registerFollowerCommit(Kryo kryo) {
+    add(kryo, 208, RaftMessage.Offer.class,
+        (k, out, it) -> {
+          number(out, it.term());
+          peer(out, it.leaderId());
+          number(out, it.durableIndex());
+          objects(k, out, it.receipts());
+        },
+        (k, in) -> new RaftMessage.Offer(number(in), peer(in), number(in), objects(k, in)));
+    add(kryo, 209, RaftMessage.Receipt.class,
+        (_, out, it) -> {
+          out.writeLong(it.runId());
+          number(out, it.requestId());
+          number(out, it.index());
+        },
+        (_, in) -> new RaftMessage.Receipt(in.readLong(), number(in), number(in)));
+    add(kryo, 217, Request.ProposeFrom.class,
+        (k, out, it) -> {
+          k.writeObject(out, it.propose());
+          out.writeString(it.node());
+          out.writeLong(it.runId());
+        },
+        (k, in) -> new Request.ProposeFrom(k.readObject(in, Request.Propose.class), in.readString(), in.readLong()));
   }
 
   private static <T> void add(Kryo kryo, int id, Class<T> type, Wire.Writer<T> writer, Wire.Reader<T> reader) {

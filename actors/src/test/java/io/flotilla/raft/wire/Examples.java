@@ -56,13 +56,15 @@ final class Examples {
         new RaftMessage.SnapshotChunkAccepted(3, N2, 100, 8192),
         new RaftMessage.TimeoutNow(3, N1),
         new RaftMessage.AskReadIndex(3, N2, 1L << 61),
-        new RaftMessage.ReadIndex(3, N1, 1L << 61, 6),
+        new RaftMessage.ReadIndex(3, N1, 1L << 61, 6, 5),
+        new RaftMessage.Offer(3, N1, 8, List.of(new RaftMessage.Receipt(-1L << 61, 4, 7))),
         new RaftMessage.AskCommitNotices(3, N2),
         new RaftMessage.CommitNotice(3, N1, 6));
   }
 
   static Stream<Request> requestKinds() {
     return Stream.of(new Request.Propose(1, BYTES, true), new Request.Read(2, BYTES),
+        new Request.ProposeFrom(new Request.Propose(8, BYTES, false), "n2", -9), new Request.AnswerEarly(10, -9),
         new Request.Read(3, Request.ReadMode.LEASE, BYTES, 0), new Request.Read(-4, Request.ReadMode.STALE, new byte[0], 0),
         new Request.AskWhetherLeader(5), new Request.Read(6, Request.ReadMode.LINEARIZABLE, BYTES, 200),
         new Request.IndexedRead(new Request.Read(7, BYTES), Long.MAX_VALUE, true));

@@ -41,7 +41,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * does not send a waiting command to every replica. If one of them never replied, the outcome of that command would be unknown.
  *
  * <p>From level 5 on, a node's queries go to its own replica, and carry the group's {@link Floor}. If that replica refuses one or is late,
- * the leader gets the group's queries: see {@link LocalFollowers}.
+ * the leader gets the group's queries: see {@link LocalFollowers}. That replica may also answer the node's commands, and the first
+ * reply counts.
  *
  * <p>The router sends requests in batches. After the first request of a batch, it sends itself a message to flush. This message is processed after
  * everything that was already in the mailbox.
@@ -90,6 +91,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private final NodeActors actors;
   private final LongSupplier clock;
   private final IntSupplier level;
+  private final RouterRun run;
   private final LocalFollowers followers;
   private final ActorRef<Replies> replyTo;
   private final long attemptTicks;
@@ -113,7 +115,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private boolean closed;
 
   private GroupRouter(ActorContext<Command> context, TimerScheduler<Command> timers, RoutingSettings settings, Optional<String> self,
-      NodeActors actors, LongSupplier clock, IntSupplier level) {
+      NodeActors actors, LongSupplier clock, IntSupplier level, RouterRun run) {
     super(context);
     this.timers = timers;
     this.settings = settings;
@@ -121,6 +123,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     this.actors = actors;
     this.clock = clock;
     this.level = level;
+    this.run = run;
     this.followers = new LocalFollowers(clock);
     this.replyTo = context.messageAdapter(Replies.class, FromReplica::new);
     this.attemptTicks = ticks(settings.attemptTimeout());
@@ -139,13 +142,14 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   /** The same with the clock of the system's scheduler, in nanoseconds. */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock) {
-    return create(settings, self, actors, clock, () -> Level.FIRST);
+    return create(settings, self, actors, clock, () -> Level.FIRST, new RouterRun(0));
   }
 
   /** The same for a node. {@code level} is one that all nodes of the cluster understand. */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock,
-      IntSupplier level) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new GroupRouter(context, timers, settings, self, actors, clock, level)));
+      IntSupplier level, RouterRun run) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+        new GroupRouter(context, timers, settings, self, actors, clock, level, run)));
   }
 
   @Override
@@ -229,7 +233,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     if (pending.localOwedTick.isPresent()) {
       followers.onFailed(groupId);
     }
-    if (!pending.request.mayBeLocal() || self.isEmpty() || !usesFloors() || !pending.group.hasFollowerOn(self.get())) {
+    if (!pending.request.mayBeLocal() || !hasLocalFollower(pending.group)) {
       return false;
     }
     if (followers.needsProbe(groupId)) {
@@ -237,6 +241,10 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       pending.group.outboxes().get(self.get()).add(LocalFollowers.probe(nextId++), 0);
     }
     return followers.works(groupId);
+  }
+
+  private boolean hasLocalFollower(GroupState group) {
+    return self.isPresent() && usesFloors() && group.hasFollowerOn(self.get());
   }
 
   private boolean usesFloors() {
@@ -261,7 +269,18 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     boolean isFirst = pending.delivery.attempts() == 1;
     Request plain = request.toReplica(id, waitMillis, isFirst);
     Request sent = plain instanceof Request.Read read && usesFloors() ? request.indexed(read, isFirst, floor, isLocal) : plain;
-    pending.group.outboxes().get(target).add(sent, request.payload().length);
+    pending.group.outboxes().get(target).add(withOrigin(pending.group, sent), request.payload().length);
+  }
+
+  /** Lets this node's follower answer a command. It is asked again in each tick, because it may have restarted. */
+  private Request withOrigin(GroupState group, Request request) {
+    if (!(request instanceof Request.Propose propose) || !hasLocalFollower(group)) {
+      return request;
+    }
+    if (group.maybeMarkFollowerAsked(tick)) {
+      group.outboxes().get(self.orElseThrow()).add(new Request.AnswerEarly(nextId++, run.id()), 0);
+    }
+    return new Request.ProposeFrom(propose, self.orElseThrow(), run.id());
   }
 
   private void flushSoon() {
@@ -302,11 +321,23 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   // Answers
 
+  /** Only the leader's reply counts for a command that has failed, because the cause may be on this node. */
   private void onReply(Reply reply) {
+    if (!Request.AnswerEarly.isEarly(reply)) {
+      onReply(reply, false);
+    } else if (reply instanceof Reply.Applied(long replyId, long index, byte[] result)) {
+      onReply(new Reply.Applied(Request.AnswerEarly.flip(replyId), index, result), true);
+    }
+  }
+
+  private void onReply(Reply reply, boolean isEarly) {
     followers.onReply(reply);
     Attempt attempt = attempts.remove(reply.requestId());
     Question question = questions.remove(reply.requestId());
     if (attempt != null) {
+      if (attempt.pending.request.isCommand() && reply instanceof Reply.Applied) {
+        run.onCommandAnswered(isEarly);
+      }
       onHeard(attempt.pending.group, attempt.target);
       onReply(attempt, reply);
     } else if (question != null) {

@@ -14,6 +14,7 @@ final class GroupState {
   private NavigableMap<String, Outbox> outboxes = new TreeMap<>();
   private LeaderBelief belief = LeaderBelief.NONE;
   private int requestsToLeader;
+  private long followerAskedTick = -1;
 
   /**
    * Creates the state of a group without any known replica.
@@ -65,6 +66,13 @@ final class GroupState {
 
   boolean hasFollowerOn(String node) {
     return outboxes.containsKey(node) && !belief.isLeader(node);
+  }
+
+  /** False if the local follower has already been asked for early answers in this tick. */
+  boolean maybeMarkFollowerAsked(long tick) {
+    boolean isFirst = followerAskedTick != tick;
+    followerAskedTick = tick;
+    return isFirst;
   }
 
   LeaderBelief belief() {

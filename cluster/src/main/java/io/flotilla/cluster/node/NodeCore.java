@@ -12,6 +12,7 @@ import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.RouterRun;
 import io.flotilla.cluster.client.RoutingSettings;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.client.ViewProtocol;
@@ -92,6 +93,7 @@ public final class NodeCore {
   private final Pulses pulses;
   private final Watchdog watchdog;
   private final List<BiConsumer<String, Effect.RoleChanged>> roleListeners = new CopyOnWriteArrayList<>();
+  private final RouterRun routerRun;
   private final ServiceList services = new ServiceList();
 
   public NodeCore(Platform platform, Settings settings) {
@@ -102,6 +104,7 @@ public final class NodeCore {
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
+    routerRun = new RouterRun(platform.newRandom().nextLong());
     budget = new NodeBudget(settings.raft());
     node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(),
         services, watchdog, budget);
@@ -120,7 +123,7 @@ public final class NodeCore {
     RoutingSettings routing =
         settings.routing().limitedBy(platform.time().system().settings().config(), settings.raft().maxCommandBytes());
     ActorRef<GroupRouter.Command> router = platform.spawn(
-        GroupRouter.create(routing, Optional.of(settings.self().id()), actors, platform.time()::nanos, gate.folder()::level),
+        GroupRouter.create(routing, Optional.of(settings.self().id()), actors, platform.time()::nanos, gate.folder()::level, routerRun),
         "group-router", NodeContext.ON_LOOPS);
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     return GroupClient.of(router);
@@ -136,6 +139,10 @@ public final class NodeCore {
   /** A cluster client sends its requests straight to the replicas. Without a view, it knows none. */
   private boolean maySeeView(ActorRef<?> asker) {
     return node.admission().isOpen() || asker.path().address().system().equals(node.system().name());
+  }
+
+  public RouterRun routerRun() {
+    return routerRun;
   }
 
   public NodeContext context() {

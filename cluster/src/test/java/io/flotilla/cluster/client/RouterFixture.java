@@ -72,6 +72,8 @@ final class RouterFixture implements AutoCloseable {
     String text() {
       return switch (request) {
         case Request.Propose propose -> new String(propose.command(), StandardCharsets.UTF_8);
+        case Request.ProposeFrom from -> new String(from.propose().command(), StandardCharsets.UTF_8);
+        case Request.AnswerEarly _ -> "answer early";
         case Request.IndexedRead indexed -> new String(indexed.read().query(), StandardCharsets.UTF_8);
         case Request.Read read -> new String(read.query(), StandardCharsets.UTF_8);
         case Request.AskWhetherLeader _ -> "who leads?";
@@ -86,7 +88,7 @@ final class RouterFixture implements AutoCloseable {
     }
     router = kit.spawn(Behaviors.intercept(Barrier::new,
         GroupRouter.create(new RoutingSettings(Duration.ofSeconds(1), Duration.ofMillis(300), 8 * MIB, MIB), self, actors(),
-            nowNanos::get, level::get)));
+            nowNanos::get, level::get, new RouterRun(7))));
     useView(1, ALL);
   }
 

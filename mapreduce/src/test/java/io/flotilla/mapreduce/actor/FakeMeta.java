@@ -57,7 +57,8 @@ final class FakeMeta {
       case Request.Propose(var id, var command, _) -> new Reply.Applied(id, 1, machine.apply(1, 0, command));
       case Request.Read(var id, _, _, var waitMillis) when waitMillis > 0 -> new Reply.NotYet(id);
       case Request.Read(var id, _, var query, _) -> new Reply.Answered(id, machine.query(query).orElseThrow());
-      case Request.AskWhetherLeader _, Request.IndexedRead _ -> throw new IllegalStateException("unexpected " + request);
+      case Request.AskWhetherLeader _, Request.IndexedRead _, Request.ProposeFrom _, Request.AnswerEarly _ ->
+          throw new IllegalStateException("unexpected " + request);
     };
   }
 }

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  * less than a lease ago, unless the leader has told a successor to campaign (thesis §6.4.1).
  *
  * <p>The same holds for the read index that a follower gets. Its question must be of the leader's term, and counts as its confirmation.
+ * Each read index covers all that the leader had committed or offered when the read arrived.
  *
  * <p>A confirmation stays valid if the membership changes later. A server that can win alone in C_new has received C_new from the leader after
  * the confirmation, so it waits before it campaigns.
@@ -35,27 +36,33 @@ public final class ConfirmedReads implements Law {
     private final Map<Reader, Asked> reads = new HashMap<>();
     private Optional<Long> confirmedNanos = Optional.empty();
     private long latestRound;
+    private long offeredIndex;
     private boolean handingOver;
   }
 
   private record Term(PeerId leader, long term) {}
 
-  private record Asked(long round, long commitIndex) {}
+  private record Asked(long round, long leastIndex, boolean isLeased) {}
 
   private final Map<Term, Leadership> leaderships = new HashMap<>();
 
   @Override
   public void stepped(Stepped stepped) {
     Leadership own = of(stepped.peer(), stepped.after().currentTerm());
-    if (stepped.input() instanceof Input.Read read) {
-      own.reads.put(new Reader(stepped.peer(), read.readId()), new Asked(own.latestRound, stepped.before().commitIndex()));
-    } else if (stepped.input() instanceof Input.Received(RaftMessage.AskReadIndex ask) && ask.term() == stepped.before().currentTerm()) {
-      Asked _ = own.reads.putIfAbsent(new Reader(ask.followerId(), ask.readId()), new Asked(own.latestRound, stepped.before().commitIndex()));
-    }
     if (stepped.before().role() instanceof Role.Leader && mayRenewLease(stepped)) {
       renewLease(stepped, own);
     }
+    long leastIndex = Math.max(stepped.before().commitIndex(), own.offeredIndex);
+    if (stepped.input() instanceof Input.Read read) {
+      own.reads.put(new Reader(stepped.peer(), read.readId()),
+          new Asked(own.latestRound, leastIndex, read.mode() == Input.ReadMode.LEASE && holdsLease(stepped, own)));
+    } else if (stepped.input() instanceof Input.Received(RaftMessage.AskReadIndex ask) && ask.term() == stepped.before().currentTerm()) {
+      Asked _ = own.reads.putIfAbsent(new Reader(ask.followerId(), ask.readId()), new Asked(own.latestRound, leastIndex, false));
+    }
     for (Effect effect : stepped.step().effects()) {
+      if (effect instanceof Effect.Send(var _, var message)) {
+        own.offeredIndex = Math.max(own.offeredIndex, SoundOffers.offeredBy(message));
+      }
       switch (effect) {
         case Effect.Send(var leader, RaftMessage.AppendAccepted accepted) ->
             of(leader, accepted.term()).answered.merge(stepped.peer(), accepted.round(), Math::max);
@@ -103,9 +110,8 @@ public final class ConfirmedReads implements Law {
     // The network may repeat a follower's question, which is then answered twice.
     Asked asked = reader.replica().equals(stepped.peer()) ? own.reads.remove(reader) : own.reads.get(reader);
     Law.require(asked != null, "Confirmed reads: %s serves %s, which does not wait in term %d", stepped.peer(), reader, after.currentTerm());
-    Law.require(readIndex >= asked.commitIndex, "Confirmed reads: %s serves %s, asked at %s, at %d", stepped.peer(), reader, asked, readIndex);
-    boolean leased = stepped.input().equals(new Input.Read(reader.readId(), Input.ReadMode.LEASE)) && holdsLease(stepped, own);
-    Law.require(leased || isConfirmed(stepped, own, reader, asked),
+    Law.require(readIndex >= asked.leastIndex, "Confirmed reads: %s serves %s, asked at %s, at %d", stepped.peer(), reader, asked, readIndex);
+    Law.require(asked.isLeased || isConfirmed(stepped, own, reader, asked),
         "Confirmed reads: %s, in term %d, serves read %d, but no majority has confirmed that it still leads", stepped.peer(), after.currentTerm(),
         reader.readId());
   }

@@ -112,7 +112,8 @@ public interface Law {
         new CaughtUpSuccessors(), new CaughtUpNewcomers(), new CheckQuorum(), new ConfirmedReads(), new FollowersAreMembers(),
         new BoundedAppends(), new PacedAppends(), new BoundedLog(), new TruthfulOutcomes(),
         new LatestMembership(), new RisingTime(), new EmptyWitness(), new WitnessRules(), new ReadyFailover(),
-        new HarmlessPulses(), new IdleRest(), new PatientFollowers(), new StalledReplicas(), new ReadsAtFollowers());
+        new HarmlessPulses(), new IdleRest(), new PatientFollowers(), new StalledReplicas(), new ReadsAtFollowers(),
+        new SoundOffers());
   }
 
   /**

@@ -218,7 +218,8 @@ public final class Network {
   private static boolean isReply(Object message) {
     return message instanceof RaftPeer.PeerMessage(_, RaftMessage raft, _) && switch (raft) {
       case RaftMessage.PreVote _, RaftMessage.RequestVote _, RaftMessage.AppendEntries _, RaftMessage.InstallSnapshot _,
-          RaftMessage.TimeoutNow _, RaftMessage.AskReadIndex _, RaftMessage.AskCommitNotices _, RaftMessage.CommitNotice _ -> false;
+          RaftMessage.TimeoutNow _, RaftMessage.AskReadIndex _, RaftMessage.AskCommitNotices _, RaftMessage.CommitNotice _,
+          RaftMessage.Offer _ -> false;
       case RaftMessage.PreVoteGranted _, RaftMessage.PreVoteRefused _, RaftMessage.VoteGranted _, RaftMessage.VoteRefused _,
           RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _, RaftMessage.SnapshotChunkAccepted _, RaftMessage.ReadIndex _ -> true;
     };

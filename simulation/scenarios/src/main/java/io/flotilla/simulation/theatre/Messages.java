@@ -48,6 +48,7 @@ final class Messages {
       case RaftMessage.ReadIndex answer -> "the read index " + answer.readIndex();
       case RaftMessage.AskCommitNotices _ -> "a request for commit notices";
       case RaftMessage.CommitNotice notice -> "a notice that entry %d is committed".formatted(notice.commitIndex());
+      case RaftMessage.Offer offer -> "an offer: entry %d is on the leader's disk".formatted(offer.durableIndex());
     };
   }
 
@@ -64,6 +65,8 @@ final class Messages {
     return switch (request) {
       case Request.Propose propose -> "a write (%s)".formatted(Payloads.command(propose.command()));
       case Request.Read read -> "a read (%s)".formatted(Payloads.query(read.query()));
+      case Request.ProposeFrom from -> ofRequest(from.propose());
+      case Request.AnswerEarly _ -> "a request to answer its node's writes";
       case Request.IndexedRead indexed -> ofRequest(indexed.read());
       case Request.AskWhetherLeader _ -> "the question whether it leads";
     };

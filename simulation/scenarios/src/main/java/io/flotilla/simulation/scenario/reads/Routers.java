@@ -6,6 +6,7 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.RouterRun;
 import io.flotilla.cluster.client.RoutingSettings;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.Level;
@@ -67,7 +68,7 @@ final class Routers {
   private void run(Node node) {
     RoutingSettings settings = KvSettings.from(world.kernel().system().settings().config()).routing();
     ActorRef<GroupRouter.Command> router = node.spawn(GroupRouter.create(settings, Optional.of(node.id()),
-        new SimulatedActors(world, node, world::node), node.clock()::nanos, () -> level), "router");
+        new SimulatedActors(world, node, world::node), node.clock()::nanos, () -> level, new RouterRun(world.random().nextLong())), "router");
     SortedMap<String, String> addresses = new TreeMap<>();
     group.peers().forEach(peer -> addresses.put(peer.node(), peer.node()));
     router.tell(new GroupRouter.UseView(
