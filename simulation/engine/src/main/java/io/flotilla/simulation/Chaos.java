@@ -18,6 +18,8 @@ final class Chaos {
   private static final Duration DOWN_FOR_A_MOMENT = Duration.ofMillis(10);
   private static final Duration HANG_EVERY = Duration.ofSeconds(2);
   private static final Duration BUSY_OR_IDLE_FOR = Duration.ofSeconds(1);
+  private static final Duration LEASE_READS_EVERY = Duration.ofSeconds(3);
+  private static final Duration NO_LEASE_READS_FOR = Duration.ofMillis(2700);
   private static final int LONGEST_COMMAND = 100;
   private static final int LONGEST_BURST = 20;
   private static final int CALLS_AFTER_TRANSFER = 20;
@@ -86,7 +88,7 @@ final class Chaos {
     PeerId peer = leaderOrAnybody();
     switch (random.nextInt(8)) {
       case 0, 1 -> simulation.client().read(peer);
-      case 2, 3 -> simulation.client().leaseRead(peer);
+      case 2, 3 -> readByLease(peer);
       case 4 -> {
         for (int left = random.nextInt(LONGEST_BURST); left > 0; left--) {
           propose(peer);
@@ -96,8 +98,31 @@ final class Chaos {
     }
   }
 
+  /** A lease read pauses the offers. So with writers at followers, lease reads come in short phases. */
+  private void readByLease(PeerId peer) {
+    boolean isInPhase = simulation.world().nowNanos() % LEASE_READS_EVERY.toNanos() >= NO_LEASE_READS_FOR.toNanos();
+    if (isInPhase || !simulation.hasFollowerReads()) {
+      simulation.client().leaseRead(peer);
+    } else {
+      simulation.client().read(peer);
+    }
+  }
+
   private void propose(PeerId peer) {
-    simulation.client().propose(peer, ByteBuffer.allocate(Long.BYTES + random.nextInt(LONGEST_COMMAND)).putLong(++lastCommand).array());
+    byte[] command = ByteBuffer.allocate(Long.BYTES + random.nextInt(LONGEST_COMMAND)).putLong(++lastCommand).array();
+    PeerId origin = simulation.hasFollowerReads() ? anybody() : peer;
+    if (origin.equals(peer) || !simulation.isUp(origin)) {
+      simulation.client().propose(peer, command);
+    } else {
+      simulation.client().proposeFrom(origin, peer, command).thenRun(this::maybeReadAnywhere);
+    }
+  }
+
+  /** A read would most likely miss a write just after a follower has answered it. */
+  private void maybeReadAnywhere() {
+    if (!ended && random.nextInt(3) == 0) {
+      simulation.client().localRead(anybody());
+    }
   }
 
   /** Returns mostly a server that believes it is the leader. It may have been deposed, because a client cannot know that. */

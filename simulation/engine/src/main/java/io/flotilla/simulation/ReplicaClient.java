@@ -33,6 +33,9 @@ public final class ReplicaClient {
   /** After this time, an unanswered request is considered lost. */
   static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
 
+  /** This client never restarts. */
+  private static final long RUN_ID = 1;
+
   private final Simulation group;
   private final World world;
   private final boolean readsTellIndexes;
@@ -110,6 +113,15 @@ public final class ReplicaClient {
     return ask(peer, proposal(command));
   }
 
+  /** Proposes from the running node of {@code origin}, whose replica may answer too. The first reply counts. */
+  public CompletionStage<Reply> proposeFrom(PeerId origin, PeerId peer, byte[] command) {
+    CompletionStage<Reply> _ = deliver(origin, new Request.AnswerEarly(++lastRequestId, RUN_ID));
+    Request request = new Request.ProposeFrom(proposal(command), origin.node(), RUN_ID);
+    ActorRef<Replies> atOrigin = world.ref("origin", replyTo::tell); // The network ties each address to one node.
+    world.network().send(group.node(origin), group.node(peer), Simulation.SERVICE, new Requests(List.of(request), atOrigin));
+    return remember(request);
+  }
+
   public CompletionStage<Reply> read(PeerId peer) {
     return askToRead(peer, new Request.Read(++lastRequestId, new byte[0]));
   }
@@ -130,7 +142,7 @@ public final class ReplicaClient {
     return outcome;
   }
 
-  private Request proposal(byte[] command) {
+  private Request.Propose proposal(byte[] command) {
     return new Request.Propose(++lastRequestId, command, false);
   }
 
@@ -158,9 +170,10 @@ public final class ReplicaClient {
   }
 
   private void onReply(Reply reply) {
-    CompletableFuture<Reply> answer = waiting.remove(reply.requestId());
+    long requestId = Request.AnswerEarly.isEarly(reply) ? Request.AnswerEarly.flip(reply.requestId()) : reply.requestId();
+    CompletableFuture<Reply> answer = waiting.remove(requestId);
     if (answer == null) {
-      return;   // a reply that the network duplicated
+      return;   // a second reply
     }
     boolean isLocalRead = localReads.remove(reply.requestId());
     switch (reply) {

@@ -170,7 +170,7 @@ public final class Simulation implements AutoCloseable {
     return hasPulses;
   }
 
-  /** Lets the random clients also read at followers. */
+  /** Lets the random clients also read and write at followers. */
   public Simulation followerReads() {
     hasFollowerReads = true;
     return this;

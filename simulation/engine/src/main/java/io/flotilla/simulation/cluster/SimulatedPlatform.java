@@ -22,6 +22,7 @@ import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.Simulation;
+import io.flotilla.simulation.raft.Acknowledgements;
 import io.flotilla.simulation.raft.FailureWatch;
 import io.flotilla.simulation.raft.GroupWatch;
 import io.flotilla.simulation.raft.WatchedMachine;
@@ -54,6 +55,7 @@ final class SimulatedPlatform implements Platform {
   private final ClientTime time;
   private final NodeActors actors;
   private final Map<String, ActorRef<ReplicaSupervisor.Command>> groups = new HashMap<>();
+  private final Map<String, GroupWatch> watches = new HashMap<>();
 
   SimulatedPlatform(Node machine, Installation program, FolderLevel folder, Machines machines, ClusterLaws laws) {
     this.world = machine.world();
@@ -101,12 +103,20 @@ final class SimulatedPlatform implements Platform {
 
   private void onHostCommand(HostCommand command) {
     switch (command) {
-      case HostCommand.StartReplica(var replica) when groups.containsKey(replica.groupId()) ->
-          groups.get(replica.groupId()).tell(new ReplicaSupervisor.Start(replica));
-      case HostCommand.StartReplica(var replica) -> groups.put(replica.groupId(), spawnGroup(replica));
+      case HostCommand.StartReplica(var replica) -> start(replica);
       case HostCommand.StopReplica(var groupId) -> groups.get(groupId).tell(new ReplicaSupervisor.Stop(
           world.ref("stopped", _ -> machine.deliver(GroupManager.NAME, new GroupManager.ReplicaStopped(groupId)))));
     }
+  }
+
+  private void start(ReplicaSpec replica) {
+    String groupId = replica.groupId();
+    if (groups.containsKey(groupId)) {
+      groups.get(groupId).tell(new ReplicaSupervisor.Start(replica));
+    } else {
+      groups.put(groupId, spawnGroup(replica));
+    }
+    machine.offer(Simulation.service(groupId), new Acknowledgements(world, watches.get(groupId), replica.self(), groups.get(groupId)).door());
   }
 
   private ActorRef<ReplicaSupervisor.Command> spawnGroup(ReplicaSpec replica) {
@@ -187,6 +197,7 @@ final class SimulatedPlatform implements Platform {
   public ReplicaSpec specify(ReplicaParts replica) {
     PeerId self = replica.self();
     GroupWatch watch = laws.watchOf(replica);
+    watches.put(replica.groupId(), watch);
     String persistenceId = ReplicaSpec.persistenceId(replica.groupId(), self);
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, machine);
     Disk disk = machine.disk();

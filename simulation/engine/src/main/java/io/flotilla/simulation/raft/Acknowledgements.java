@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -27,8 +28,8 @@ public final class Acknowledgements {
   private final Map<Long, Asked> waiting = new LinkedHashMap<>();
   private long asked;
 
-  /** The unanswered requests of a client. The values are keys of {@code waiting}. */
-  private record Client(Map<Long, Long> requests, ActorRef<Replies> replyTo) {}
+  /** {@code number} is a key of {@code waiting}. */
+  private record Open(long number, LongConsumer check) {}
 
   /** A request that needs an answer, unless the replica restarts. It can restart while its node keeps running. */
   private record Asked(Object what, int start) {}
@@ -65,23 +66,57 @@ public final class Acknowledgements {
   }
 
   private Requests noted(Requests requests) {
-    Client client = clients.computeIfAbsent(requests.replyTo(), this::newClient);
-    requests.requests().forEach(request -> client.requests.computeIfAbsent(request.requestId(), _ -> note(request)));   // unless it is a retry
+    Client client = clients.computeIfAbsent(requests.replyTo(), Client::new);
+    requests.requests().forEach(client::onRequest);
     return new Requests(requests.requests(), client.replyTo);
   }
 
-  private Client newClient(ActorRef<Replies> original) {
-    Map<Long, Long> requests = new HashMap<>();
-    return new Client(requests, world.ref("acknowledged", replies -> {
-      replies.replies().forEach(reply -> {
-        Long number = requests.remove(reply.requestId());
-        Asked request = number == null ? null : waiting.remove(number);
-        if (reply instanceof Reply.Applied applied && request != null && request.what instanceof Request.Propose propose) {
-          watch.onAcknowledged(applied.index(), propose.command());
-        }
+  /** Returns the check of the index in the request's reply. */
+  private LongConsumer beginCheck(Request request) {
+    return switch (request) {
+      case Request.Propose propose -> index -> watch.onAcknowledged(index, propose.command());
+      case Request.ProposeFrom from -> {
+        watch.onProposed(from);
+        yield beginCheck(from.propose());
+      }
+      case Request.IndexedRead indexed when indexed.read().mode() != Request.ReadMode.STALE -> watch.onReadArrived();
+      case Request.IndexedRead _, Request.Read _, Request.AskWhetherLeader _, Request.AnswerEarly _ -> _ -> { };
+    };
+  }
+
+  /** The unanswered requests of one sender. */
+  private final class Client {
+    private final Map<Long, Open> requests = new HashMap<>();
+    private final ActorRef<Replies> replyTo;
+    private long runId;
+
+    Client(ActorRef<Replies> original) {
+      replyTo = world.ref("acknowledged", replies -> {
+        replies.replies().forEach(this::onReply);
+        original.tell(replies);
       });
-      original.tell(replies);
-    }));
+    }
+
+    void onRequest(Request request) {
+      if (request instanceof Request.AnswerEarly ask) {
+        runId = ask.runId();
+      }
+      requests.computeIfAbsent(request.requestId(), _ -> new Open(note(request), beginCheck(request)));   // unless it is a retry
+    }
+
+    private void onReply(Reply reply) {
+      Open request = requests.remove(reply.requestId());
+      if (request != null) {
+        waiting.remove(request.number);
+      }
+      if (reply instanceof Reply.Applied(long replyId, long index, _)) {
+        if (Request.AnswerEarly.isEarly(reply)) {
+          watch.onAnsweredEarly(peer, runId, Request.AnswerEarly.flip(replyId), index);
+        } else if (request != null) {
+          request.check.accept(index);
+        }
+      }
+    }
   }
 
   /** The requests that the replica has received since its last start and not yet answered. */

@@ -9,11 +9,13 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
+import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.simulation.law.Law;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.DurableReplica;
+import io.flotilla.simulation.world.OfferUse;
 import io.flotilla.simulation.world.ReadableText;
 import io.flotilla.simulation.world.World;
 import java.util.Arrays;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +40,8 @@ public final class GroupWatch {
 
   private record Place(long index, long term) {}
 
+  private record RequestOfRun(long runId, long requestId) {}
+
   private final World world;
   private final String group;
   private final SameHashes hashes;
@@ -46,11 +51,14 @@ public final class GroupWatch {
   private final Map<PeerId, Long> appliedPositions = new TreeMap<>();
   private final Map<PeerId, Integer> starts = new HashMap<>();
   private final IdentityHashMap<byte[], CompletableFuture<Optional<Accepted>>> offered = new IdentityHashMap<>();
+  private final Map<RequestOfRun, byte[]> commandsOfRuns = new HashMap<>();
   private List<Law> laws;
   private boolean defersBrokenLaws;
   private boolean allowsOtherCommands;
   private Optional<LawBroken> deferred = Optional.empty();
   private long committedIndex;
+  /** Far from the ids that clients choose. */
+  private long lastArrivedReadId = Long.MIN_VALUE;
 
   public GroupWatch(World world, String group, List<Law> laws) {
     this.group = group;
@@ -111,6 +119,7 @@ public final class GroupWatch {
     if (stepped.before().log() != after.log()) {
       numberNewEntries(stepped.before().log(), after.log());
     }
+    countOfferUses(stepped);
     committedIndex = Math.max(committedIndex, after.commitIndex());
     holdStep(stepped);
     if (!offered.isEmpty()) {
@@ -120,6 +129,20 @@ public final class GroupWatch {
         }
       });
     }
+  }
+
+  private void countOfferUses(Law.Stepped stepped) {
+    boolean commitsFirst = stepped.after().commitIndex() > Math.max(committedIndex, stepped.before().commitIndex());
+    if (commitsFirst && stepped.before().role() instanceof Role.Follower) {
+      world.count(OfferUse.FIRST_COMMIT);
+    }
+    for (int held = heldReads(stepped.before()); held < heldReads(stepped.after()); held++) {
+      world.count(OfferUse.HELD_READ);
+    }
+  }
+
+  private static int heldReads(RaftState state) {
+    return state.role() instanceof Role.Leader leader ? leader.reads().held().size() : 0;
   }
 
   private void onAccepted(Effect.Accepted accepted) {
@@ -190,6 +213,29 @@ public final class GroupWatch {
 
   public void onAcknowledged(long index, byte[] command) {
     hold(law -> law.acknowledged(index, command));
+  }
+
+  void onProposed(Request.ProposeFrom request) {
+    commandsOfRuns.put(new RequestOfRun(request.runId(), request.requestId()), request.propose().command());
+  }
+
+  /** The command went to another replica, so only this watch can find it. */
+  void onAnsweredEarly(PeerId peer, long runId, long requestId, long index) {
+    world.count(OfferUse.EARLY_ANSWER);
+    world.observer().onEarlyAnswer(peer.node(), index);
+    byte[] command = commandsOfRuns.get(new RequestOfRun(runId, requestId));
+    if (command == null) {
+      world.fail(new LawBroken("AcknowledgedWritesSurvive", "%s acknowledges request %d, which no leader has got".formatted(peer, requestId)));
+    } else {
+      onAcknowledged(index, command);
+    }
+  }
+
+  /** A linearizable read has reached a replica. The result takes the index that the reply names, which may be that of a no-op. */
+  LongConsumer onReadArrived() {
+    long readId = ++lastArrivedReadId;
+    onReadAsked(readId);
+    return index -> hold(law -> law.readAnswered(readId, index, 0));
   }
 
   public void onReadAsked(long readId) {

@@ -17,6 +17,9 @@ public interface Observer {
 
   default void onReplica(String group, Step step) {}
 
+  /** A follower has answered a command of its own node. This reply does not pass the network. */
+  default void onEarlyAnswer(String node, long index) {}
+
   default void onClient(String client, String key, Object call, Object outcome) {}
 
   /** Runs between two steps, where it is safe to cause a fault. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,6 +51,7 @@ public final class World implements AutoCloseable {
   private final Set<Integer> witnesses = new HashSet<>();
   private final List<Runnable> afterStep = new ArrayList<>();
   private final List<String> undecidedKeys = new ArrayList<>();
+  private final Map<OfferUse, Long> offerUses = new EnumMap<>(OfferUse.class);
   private Optional<Throwable> failure = Optional.empty();
   private Observer observer = Observer.NONE;
   private Predicate<Throwable> expectedFailures = _ -> false;
@@ -143,6 +145,15 @@ public final class World implements AutoCloseable {
 
   public void observeWith(Observer next) {
     observer = next;
+  }
+
+  public void count(OfferUse use) {
+    offerUses.merge(use, 1L, Long::sum);
+  }
+
+  /** The counts of all groups. A use that has not occurred is absent. */
+  public Map<OfferUse, Long> offerUses() {
+    return new EnumMap<>(offerUses);
   }
 
   /** Runs a law that reads records on disk. Its reads take no time, and do not fail. */

@@ -1,9 +1,11 @@
 package io.flotilla.simulation.scenario;
 
 import io.flotilla.simulation.law.LawBroken;
+import io.flotilla.simulation.world.OfferUse;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,9 +16,10 @@ import java.util.function.Consumer;
  * @param virtualTime duration in virtual time
  * @param steps number of messages, callbacks and timers
  * @param undecidedKeys the keys whose histories had too many orders to check them all
+ * @param offerUses see {@link World#offerUses}
  */
 public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration virtualTime, long steps, Optional<Failure> failure,
-    List<String> undecidedKeys) {
+    List<String> undecidedKeys, Map<OfferUse, Long> offerUses) {
   /** The broken law, its cause, and the virtual time. */
   public record Failure(String law, Throwable cause, Duration at) {}
 
@@ -35,7 +38,8 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
     try (World world = World.of(seed)) {
       prepare.accept(world);
       Optional<Failure> failure = failureOf(scenario, world);
-      return new ScenarioRun(scenario, seed, world.trace().hash(), now(world), world.kernel().steps(), failure, world.undecidedKeys());
+      return new ScenarioRun(scenario, seed, world.trace().hash(), now(world), world.kernel().steps(), failure, world.undecidedKeys(),
+          world.offerUses());
     }
   }
 

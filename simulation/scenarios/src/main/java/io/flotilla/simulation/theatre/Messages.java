@@ -45,6 +45,8 @@ final class Messages {
           "an acknowledgement for %s of the snapshot".formatted(Words.size(accepted.nextOffset()));
       case RaftMessage.TimeoutNow _ -> "a request to start an election at once";
       case RaftMessage.AskReadIndex _ -> "a request for a read index in term " + term;
+      case RaftMessage.ReadIndex answer when answer.readIndex() > answer.commitIndex() ->
+          "the read index %d, which is also an offer".formatted(answer.readIndex());
       case RaftMessage.ReadIndex answer -> "the read index " + answer.readIndex();
       case RaftMessage.AskCommitNotices _ -> "a request for commit notices";
       case RaftMessage.CommitNotice notice -> "a notice that entry %d is committed".formatted(notice.commitIndex());

@@ -113,6 +113,12 @@ public final class Recording implements Observer {
   }
 
   @Override
+  public void onEarlyAnswer(String node, long index) {
+    add(fields("type", "client", "text", "%s: early answer at %d".formatted(node, index),
+        "description", "%s has applied entry %d, and answers its own client without the leader's reply.".formatted(node, index)));
+  }
+
+  @Override
   public void onReplica(String group, Step step) {
     addState(group, step.next());
     addFollowers(group, step.next());

@@ -89,6 +89,9 @@ public final class Swarm {
   private static void playRaft(World world) {
     RandomGenerator random = world.newRandom();
     Simulation simulation = group(world, random).faults(Faults.swarm(random.nextLong()));
+    if (followersServe(world)) {
+      simulation.peers(3); // Larger groups make no offers.
+    }
     simulation.run(CHAOS);
     expectRecovery(simulation);
   }
@@ -141,10 +144,14 @@ public final class Swarm {
     return group.pulses().config("flotilla.raft.stall-timeout = 1 s");
   }
 
-  /** With every fifth seed, the group rests, and its disks hang. With every fourth, its followers serve reads. */
+  private static boolean followersServe(World world) {
+    return world.seed() % 4 == 0;
+  }
+
+  /** With every fifth seed, the group rests, and its disks hang. With every fourth, its followers serve reads and writes. */
   private static Simulation group(World world, RandomGenerator random) {
     Simulation group = world.seed() % 5 == 3 ? withPulses(Simulation.in(world)) : Simulation.in(world);
-    if (world.seed() % 4 == 0) {
+    if (followersServe(world)) {
       group.followerReads();
     }
     return group.peers(1 + random.nextInt(LARGEST_GROUP)).spares(random.nextInt(3))

@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 /** All nodes of a group send each kind of request through their own routers, under random faults. */
 public final class ReadSwarm {
   private static final int REQUESTS = 600;
+  /** A lease read pauses the offers, so only the last requests include any. */
+  private static final int FIRST_WITH_LEASE = 500;
   private static final int LONGEST_PAUSE_MILLIS = 20;
 
   private ReadSwarm() {}
@@ -27,7 +29,7 @@ public final class ReadSwarm {
       PeerId peer = peers.get(random.nextInt(peers.size()));
       if (group.isUp(peer)) {
         // A node would most likely go back in time just after an answer.
-        var _ = routers.send(peer, anyKind(random)).thenRun(() -> maybeReadAgain(group, routers, peer));
+        var _ = routers.send(peer, anyKind(random, i)).thenRun(() -> maybeReadAgain(group, routers, peer));
       }
     }
   }
@@ -40,8 +42,13 @@ public final class ReadSwarm {
     return random.nextInt(4) > 0 ? few : all;
   }
 
-  private static Kind anyKind(RandomGenerator random) {
-    return random.nextInt(3) == 0 ? Kind.QUERY : List.of(Kind.values()).get(random.nextInt(Kind.values().length));
+  private static Kind anyKind(RandomGenerator random, int request) {
+    Kind kind = switch (random.nextInt(4)) {
+      case 0 -> Kind.QUERY;
+      case 1 -> Kind.COMMAND;
+      default -> List.of(Kind.values()).get(random.nextInt(Kind.values().length));
+    };
+    return kind == Kind.LEASE_QUERY && request < FIRST_WITH_LEASE ? Kind.LEADER_QUERY : kind;
   }
 
   private static void maybeReadAgain(Simulation group, Routers routers, PeerId peer) {
