@@ -48,22 +48,22 @@ final class RoundTripScenario {
 
   void play() {
     story.await(putBurst(story.leader())); // The leader sends little at first, until it has measured its links.
-    countWrites(story.follower(), 2);
-    countWrites(story.leader(), 1);
+    countWrites(story.follower());
+    countWrites(story.leader());
     long firstRevision = story.model.revision() + 1;
     story.await(together(KEYS, number -> succeeding(story.kv.put(story.leader(), "list/" + number, 0, VALUE_BYTES))));
     countReads(story.follower(), firstRevision);
     countReads(story.leader(), firstRevision);
   }
 
-  private void countWrites(Node node, int perWrite) {
-    trips.expect(named("a put", node), perWrite, () -> put(node, 0));
-    trips.expect(named("a put with its previous value", node), perWrite, () -> succeeding(story.kv.put(node, "one", 0, 0)));
-    trips.expect(named("a put with 8 gets", node), perWrite, () -> putWithGets(node));
+  private void countWrites(Node node) {
+    trips.expect(named("a put", node), 1, () -> put(node, 0));
+    trips.expect(named("a put with its previous value", node), 1, () -> succeeding(story.kv.put(node, "one", 0, 0)));
+    trips.expect(named("a put with 8 gets", node), 1, () -> putWithGets(node));
 
     SimulatedCall<WatchResponse> watch = watch(node, ONE, 0, _ -> nextEvent.complete(null));
     story.advance(500);
-    trips.expect(named("a put with its event", node), perWrite, () -> {
+    trips.expect(named("a put with its event", node), 1, () -> {
       nextEvent = new CompletableFuture<>();
       return CompletableFuture.allOf(nextEvent, put(node, 0));
     });
@@ -71,7 +71,7 @@ final class RoundTripScenario {
 
     String burst = named("a burst of 64 large puts", node);
     long counted = trips.count(burst, () -> putBurst(node));
-    require(counted == 2L * perWrite, RoundTrips.LAW, "%s takes %d round trips instead of %d", burst, counted, 2 * perWrite);
+    require(counted == 2, RoundTrips.LAW, "%s takes %d round trips instead of 2", burst, counted);
   }
 
   private void countReads(Node node, long firstRevision) {

@@ -50,16 +50,15 @@ public final class StoreRoundTrips {
     CoordinationClient client = cluster.client(node);
     boolean leads = cluster.leader(GROUP).equals(Optional.of(node));
     String place = leads ? " at the leader" : " at a follower";
-    int perWrite = leads ? 1 : 2;
     String key = "of-" + node;
     KvRequest scan =
         new KvRequest.Scan(Key.of(key).utf8(), Optional.empty(), Optional.empty(), 10, Optional.empty(), KvRequest.Consistency.LINEARIZABLE);
 
-    trips.expect("a put" + place, perWrite, () -> client.put(key, new byte[1]).thenApply(KvReply.Written.class::cast));
+    trips.expect("a put" + place, 1, () -> client.put(key, new byte[1]).thenApply(KvReply.Written.class::cast));
     trips.expect("a get" + place, 1, () -> client.get(key).thenApply(KvReply.Found.class::cast));
     trips.expect("a scan" + place, 1, () -> client.execute(scan).thenApply(KvReply.Scanned.class::cast));
     var _ = world.kernel().await(client.watch(Topic.key(key), _ -> nextEvent.complete(null)));
-    trips.expect("a put with its event" + place, perWrite, () -> {
+    trips.expect("a put with its event" + place, 1, () -> {
       nextEvent = new CompletableFuture<>();
       return CompletableFuture.allOf(nextEvent, client.put(key, new byte[1]).toCompletableFuture());
     });

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /** Counts the round trips of a client at a follower. */
 final class RoundTripScenario {
   private static final String PATH = "/a";
-  private static final int WRITE_TRIPS = 2;
+  private static final int WRITE_TRIPS = 1;
 
   private final ZooKeeperStory story;
   private final SimulatedClient client;
