@@ -8,7 +8,6 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Request.IndexedRead;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +25,8 @@ class LocalQueriesTest {
     router.level.set(IndexedRead.LEVEL);
     CompletableFuture<GroupReply> written = router.command("a");
     router.leads("n1", 1);
-    answerAt(7, only("n1"));
+    answerAt(7, router.only("n1"));
+    RouterFixture.deny(router.only("n2"));
     written.join();
   }
 
@@ -50,23 +50,23 @@ class LocalQueriesTest {
   @Test
   void afterARefusalTheLeaderIsAskedUntilAProbeSucceeds() {
     RouterFixture.deny(ask(Kind.QUERY, "n2"));
-    answerAt(8, only("n1"));
+    answerAt(8, router.only("n1"));
     answerAt(8, ask(Kind.QUERY, "n1"));
     router.nothingIsSent();
 
     router.pass(Duration.ofSeconds(1));
     answerAt(8, ask(Kind.QUERY, "n1"));
-    RouterFixture.deny(only("n2"));
+    RouterFixture.deny(router.only("n2"));
     router.pass(Duration.ofSeconds(1));
     answerAt(8, ask(Kind.QUERY, "n1"));
-    answerAt(8, only("n2"));
+    answerAt(8, router.only("n2"));
     assertThat(nextFloor()).isEqualTo(8);
   }
 
   @Test
   void aSilentFollowerIsNoticedAfterItsRequestHasEnded() {
     var _ = router.send(new GroupRequest("g1", Kind.LONG_QUERY, new byte[0], Duration.ofMillis(100), true));
-    only("n2");
+    router.only("n2");
     router.pass(Duration.ofMillis(300));
 
     assertThat(ask(Kind.LONG_QUERY, "n1").text()).isEqualTo("query");
@@ -87,7 +87,7 @@ class LocalQueriesTest {
     Received first = ask(Kind.LONG_UNCONFIRMED_QUERY, "n2");
     RouterFixture.reply(first, new Reply.NotYet(first.request().requestId()));
 
-    assertThat(((IndexedRead) only("n2").request()).read().mode()).isEqualTo(Request.ReadMode.LINEARIZABLE);
+    assertThat(((IndexedRead) router.only("n2").request()).read().mode()).isEqualTo(Request.ReadMode.LINEARIZABLE);
   }
 
   @Test
@@ -119,13 +119,7 @@ class LocalQueriesTest {
 
   private Received ask(Kind kind, String node) {
     var _ = router.query(kind);
-    return only(node);
-  }
-
-  private Received only(String node) {
-    List<Received> received = router.received(node);
-    assertThat(received).hasSize(1);
-    return received.getFirst();
+    return router.only(node);
   }
 
   private static void answerAt(long index, Received received) {

@@ -42,6 +42,7 @@ final class RouterFixture implements AutoCloseable {
   private static final long TICK_MILLIS = 25;
 
   final AtomicInteger level = new AtomicInteger(Level.FIRST);
+  final RouterRun run = new RouterRun(7);
 
   private final ActorTestKit kit = ActorTestKit.create(SteppedScheduler.CONFIG.withFallback(ConfigFactory.load()));
   private final AtomicLong nowNanos = new AtomicLong();
@@ -88,7 +89,7 @@ final class RouterFixture implements AutoCloseable {
     }
     router = kit.spawn(Behaviors.intercept(Barrier::new,
         GroupRouter.create(new RoutingSettings(Duration.ofSeconds(1), Duration.ofMillis(300), 8 * MIB, MIB), self, actors(),
-            nowNanos::get, level::get, new RouterRun(7))));
+            nowNanos::get, level::get, run)));
     useView(1, ALL);
   }
 
@@ -142,6 +143,12 @@ final class RouterFixture implements AutoCloseable {
     return drain(replicas.get(node));
   }
 
+  Received only(String node) {
+    List<Received> received = received(node);
+    assertThat(received).hasSize(1);
+    return received.getFirst();
+  }
+
   List<Received> receivedByBulk(String node) {
     settle();
     return drain(bulkLanes.get(node));
@@ -167,7 +174,8 @@ final class RouterFixture implements AutoCloseable {
 
   static void answer(Received received) {
     long id = received.request().requestId();
-    reply(received, received.request() instanceof Request.Propose ? new Reply.Applied(id, 1, RESULT) : new Reply.Answered(id, RESULT));
+    boolean isCommand = received.request() instanceof Request.Propose || received.request() instanceof Request.ProposeFrom;
+    reply(received, isCommand ? new Reply.Applied(id, 1, RESULT) : new Reply.Answered(id, RESULT));
   }
 
   static void deny(Received received) {
@@ -180,8 +188,10 @@ final class RouterFixture implements AutoCloseable {
 
   /** Expects that all replicas were asked for the leader, and lets this one claim to be the leader. */
   void leads(String leader, long term) {
+    Map<String, List<Received>> byNode = new TreeMap<>();
+    ALL.forEach(node -> byNode.put(node, received(node))); // Before the claim, which lets the router send more.
     for (String node : ALL) {
-      List<Received> questions = received(node);
+      List<Received> questions = byNode.get(node);
       assertThat(questions).as("sent to %s", node).isNotEmpty().allMatch(question -> question.request() instanceof Request.AskWhetherLeader);
       questions.forEach(question -> {
         if (node.equals(leader)) {
