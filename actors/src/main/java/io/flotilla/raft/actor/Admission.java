@@ -64,7 +64,7 @@ final class Admission {
   }
 
   /** The client gets what it would get if the command were applied: a reply of the state machine, or an error if that throws. */
-  private Optional<Reply> maybeRefuseMalformed(Request.Propose propose) {
+  Optional<Reply> maybeRefuseMalformed(Request.Propose propose) {
     try {
       return check.refusalOf(propose.command()).map(refusal -> new Reply.Applied(propose.requestId(), 0, refusal));
     } catch (RuntimeException failure) {

@@ -107,6 +107,7 @@ public final class RaftPeer {
   private final WaitingReads reads;
   private final NodeBudget.Share budget;
   private final Admission admission;
+  private final HeldRefusals heldRefusals;
   private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
@@ -143,6 +144,7 @@ public final class RaftPeer {
     this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES, replica.watchdog().disk());
     this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
     this.admission = new Admission(replica, budget);
+    this.heldRefusals = new HeldRefusals(admission);
     this.pushBack = new PushBack(budget);
     this.monitor = new ReplicaMonitor(replica, context.getSelf(), watchedMachine, writeQueue, budget);
     this.snapshots = new SnapshotTransfers(context, timers, replica, log, monitor::wasFull);
@@ -320,6 +322,7 @@ public final class RaftPeer {
         next.log().lastIndex(), next.commitIndex(), changed.reason().clause());
     replica.onRoleChange().accept(changed);
     if (!(changed.role() instanceof Role.Leader)) {
+      heldRefusals.onLeadershipLost();
       proposals.onLeadershipLost();
       budget.use(stateSizeBytes, proposals.inFlightBytes());
     }
@@ -397,7 +400,7 @@ public final class RaftPeer {
       ActorRef<Replies> replyTo, ReplyBatches refusals) {
     Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes());
     if (refusal.isPresent()) {
-      refusals.add(replyTo, refusal.get());
+      heldRefusals.maybeHold(state, propose, refusal.get(), replyTo).ifPresent(reply -> refusals.add(replyTo, reply));
       return Optional.empty();
     }
     return Optional.of(proposals.submit(propose, origin, replyTo));
@@ -495,6 +498,7 @@ public final class RaftPeer {
     alarm = progressed.alarm();
     monitor.useAlarm(alarm);
     admission.use(progressed.check());
+    heldRefusals.onApplied(progressed.lastApplied());
     stateSizeBytes = progressed.stateSizeBytes();
     proposals.onApplied(progressed.lastApplied());
     budget.use(stateSizeBytes, proposals.inFlightBytes());
