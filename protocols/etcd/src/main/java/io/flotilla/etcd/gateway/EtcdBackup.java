@@ -100,8 +100,9 @@ public final class EtcdBackup {
         });
   }
 
+  /** Each replica that has the hold has the same pages. A lease read would slow down the writes at followers. */
   private Kind kindAtRevision() {
-    return hasLeader ? Kind.LEASE_QUERY : Kind.STALE_QUERY;
+    return hasLeader ? Kind.UNCONFIRMED_QUERY : Kind.STALE_QUERY;
   }
 
   /** The next leases or keys. The list is empty after the last ones. */

@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.etcd;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.etcd.gateway.EtcdBackup;
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.PageLimits;
@@ -54,6 +55,7 @@ final class RoundTripScenario {
     story.await(together(KEYS, number -> succeeding(story.kv.put(story.leader(), "list/" + number, 0, VALUE_BYTES))));
     countReads(story.follower(), firstRevision);
     countReads(story.leader(), firstRevision);
+    countWriteDuringBackup();
   }
 
   private void countWrites(Node node) {
@@ -84,6 +86,14 @@ final class RoundTripScenario {
     story.await(range(node, LISTED, 0));
     long bytes = world.network().bytes() - bytesBefore;
     require(bytes < KEYS * VALUE_BYTES / 100, RoundTrips.LAW, "%s sends %d bytes between the nodes", named("a list", node), bytes);
+  }
+
+  /** If a backup read its pages under the leader's lease, the leader would make no offers meanwhile. */
+  private void countWriteDuringBackup() {
+    EtcdBackup backup = story.await(EtcdBackup.begin(story.group(story.leader()), 1, world::nowNanos)).orElseThrow();
+    story.await(backup.nextPage());
+    trips.expect("a put at a follower during a backup", 1, () -> put(story.follower(), 0));
+    story.await(backup.end());
   }
 
   private String named(String operation, Node node) {
