@@ -57,6 +57,7 @@ class LinksTest {
     awaitStatusAndWrites("The nodes talk over links.");
     long carriedBytes = carriedBytes();
     Await.until("the links carry the writes", () -> carriedBytes() > carriedBytes + 10_000);
+    Await.until("a follower has answered a write", this::hasFollowerAnswered);
 
     proxies.forEach(SlowLink::silence);
     awaitStatusAndWrites(OVER_REMOTING);
@@ -82,6 +83,11 @@ class LinksTest {
 
   private int linkPortOf(int node) {
     return firstPort + PORTS_OF_NODE * node + 2;
+  }
+
+  private boolean hasFollowerAnswered() {
+    return nodes.stream().flatMap(node -> node.expect("GET", "/metrics", "").lines())
+        .anyMatch(line -> line.matches("flotilla_raft_writes_total.answered_by=\"follower\". [1-9].*"));
   }
 
   private long carriedBytes() {

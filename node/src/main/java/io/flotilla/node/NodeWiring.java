@@ -42,6 +42,7 @@ import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.metrics.ReachabilityGauge;
+import io.flotilla.metrics.WriteMetrics;
 import io.flotilla.node.link.LinkSettings;
 import io.flotilla.node.link.NodeLinks;
 import io.flotilla.persistence.FolderLevel;
@@ -107,6 +108,7 @@ final class NodeWiring {
     SpaceReclaimer.of(node).orElseThrow().start();
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
+    WriteMetrics.bindTo(metrics, core.routerRun());
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
     Certificates.watch(system, settings, metrics);
