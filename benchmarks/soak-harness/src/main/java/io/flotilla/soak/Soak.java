@@ -2,6 +2,7 @@ package io.flotilla.soak;
 
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.soak.check.Finding;
+import io.flotilla.soak.check.FollowerAnswers;
 import io.flotilla.soak.check.History;
 import io.flotilla.soak.check.Leaks;
 import io.flotilla.soak.check.LoggedChecks;
@@ -49,6 +50,7 @@ final class Soak {
   private final List<Usage> usage = new ArrayList<>();
   /** The survivor's samples in the current half. While the fourth node is a member, the survivor has fewer replicas, so those are left out. */
   private final List<Usage> comparable = new ArrayList<>();
+  private final FollowerAnswers followerAnswers = new FollowerAnswers();
   private final List<Finding> lateFindings = new ArrayList<>();
 
   /** Builds the hosts, and starts the cluster and its clients. */
@@ -143,6 +145,9 @@ final class Soak {
       }
     }
     Thread.sleep(CALM);
+    for (Host host : cluster.permanent()) {
+      cluster.scrape(host, credentials.token()).ifPresent(metrics -> followerAnswers.onScraped(host.node().pid(), metrics));
+    }
   }
 
   private void finish() throws Exception {
@@ -150,6 +155,7 @@ final class Soak {
     load.contents();
     rounds.checkNodes();
     lateFindings.add(Finding.passed(COMPLETION, "the upgrade, and %d rounds of faults".formatted(rounds.episodes().size() - 1)));
+    lateFindings.add(followerAnswers.finding());
     for (Resource resource : Resource.values()) {
       lateFindings.add(Leaks.check(resource, comparable));
     }

@@ -140,6 +140,11 @@ public final class Cluster {
     return ask(host, "/readyz").filter(answer -> answer.statusCode() == 503 && answer.body().contains("stalled")).isPresent();
   }
 
+  /** The node's metrics, if it answers. */
+  public Optional<String> scrape(Host host, String token) throws InterruptedException {
+    return send(requestTo(host, "/metrics").header("Authorization", "Bearer " + token).build()).map(HttpResponse::body);
+  }
+
   private boolean allPass(String probe) throws IOException, InterruptedException {
     for (Host host : members()) {
       if (host.node().unexpectedExit().isPresent()) {
@@ -164,7 +169,14 @@ public final class Cluster {
   }
 
   private Optional<HttpResponse<String>> ask(Host host, String probe) throws InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(host.url() + probe)).timeout(Duration.ofSeconds(3)).build();
+    return send(requestTo(host, probe).build());
+  }
+
+  private static HttpRequest.Builder requestTo(Host host, String path) {
+    return HttpRequest.newBuilder(URI.create(host.url() + path)).timeout(Duration.ofSeconds(3));
+  }
+
+  private Optional<HttpResponse<String>> send(HttpRequest request) throws InterruptedException {
     try {
       return Optional.of(probes.send(request, HttpResponse.BodyHandlers.ofString()));
     } catch (IOException _) {

@@ -57,6 +57,18 @@ class ChecksTest {
   }
 
   @Test
+  void theAnswersOfFollowersAreSummedOverProcesses() {
+    String metrics = "flotilla_raft_writes_total{answered_by=\"follower\"} %s\nflotilla_raft_writes_total{answered_by=\"leader\"} 1.0E3\n";
+    FollowerAnswers answers = new FollowerAnswers();
+    answers.onScraped(1, metrics.formatted("0.0"));
+    assertThat(answers.finding().hasPassed()).isFalse();
+    answers.onScraped(1, metrics.formatted("5.0"));
+    answers.onScraped(2, metrics.formatted("2.0"));
+    assertThat(answers.finding().hasPassed()).isTrue();
+    assertThat(answers.finding().evidence()).isEqualTo("7 of 2,007 counted writes");
+  }
+
+  @Test
   void aRestartInTheSecondHalfCouldHideALeak() {
     List<Usage> samples = IntStream.range(0, 8).mapToObj(index -> new Usage("n1", index / 6, 0, Map.of(Resource.THREADS, 50.0))).toList();
 
