@@ -5,7 +5,13 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Converts the linearizability checker's calls into requests of the key-value service, and its replies into outcomes. */
 public final class KvCalls {
@@ -50,5 +56,17 @@ public final class KvCalls {
           KvReply.Scanned _, KvReply.Listed _, KvReply.OfCoordination _ ->
           throw new IllegalArgumentException("not a reply to this call:  " + reply);
     };
+  }
+
+  /** Makes a call on a running node, and waits in virtual time. If the node crashes first, the outcome is unknown. */
+  public static Outcome awaitUnlessCrashed(Node node, Supplier<CompletionStage<KvReply>> call) {
+    CompletableFuture<Outcome> crashed = new CompletableFuture<>();
+    node.onCrash(() -> crashed.complete(new Outcome.Unknown()));
+    return node.world().kernel().await(call.get().thenApply(KvCalls::outcome).applyToEither(crashed, first -> first));
+  }
+
+  /** A leader makes no offers for a second after a lease read. So a swarm that needs both sends lease reads only in short bursts. */
+  public static boolean isTimeForLeaseReads(World world) {
+    return Duration.ofNanos(world.nowNanos()).toMillis() % 3_000 >= 2_700;
   }
 }

@@ -6,6 +6,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.RouterRun;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
@@ -27,6 +28,7 @@ import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,8 @@ public final class KvSimulation {
   private final Simulation simulation;
   private final World world;
   private final List<Operation> history = new ArrayList<>();
+  /** By node, since its latest start. */
+  private final Map<String, KvClient> clientsOfNodes = new HashMap<>();
   private long moment;
   private int clients;
 
@@ -61,8 +65,34 @@ public final class KvSimulation {
 
   /** Starts the prepared group, with the store as its state machine. */
   public static KvSimulation start(Simulation prepared) {
-    SameRecords law = new SameRecords(prepared.world());
-    return new KvSimulation(prepared.stateMachine(() -> law.around(newStore(prepared.world()), GROUP)).start());
+    return new KvSimulation(prepared).startGroup();
+  }
+
+  /** The same with a router beside each replica, for {@link #newClientAt}. */
+  public static KvSimulation startWithRouters(Simulation prepared) {
+    KvSimulation store = new KvSimulation(prepared);
+    KvSettings settings = KvSettings.from(store.defaults());
+    prepared.beside(node -> store.clientsOfNodes.put(node.id(), store.startRouter(node, settings, true)));
+    return store.startGroup();
+  }
+
+  private KvSimulation startGroup() {
+    SameRecords law = new SameRecords(world);
+    simulation.stateMachine(() -> law.around(newStore(world), GROUP)).start();
+    return this;
+  }
+
+  private KvClient startRouter(Node here, KvSettings settings, boolean hasReplica) {
+    SimulatedActors actors = new SimulatedActors(world, here, world::node);
+    ActorRef<GroupRouter.Command> router = here.spawn(hasReplica
+        ? GroupRouter.create(settings.routing(), Optional.of(here.id()), actors, here.clock()::nanos, () -> Level.HIGHEST,
+            new RouterRun(world.random().nextLong()))
+        : GroupRouter.create(settings.routing(), Optional.empty(), actors, here.clock()::nanos), "router");
+    SortedMap<String, String> addresses = new TreeMap<>();
+    simulation.peers().stream().map(PeerId::node).forEach(id -> addresses.put(id, id));
+    ClusterView view = new ClusterView(1, new TreeMap<>(Map.of(GROUP, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);
+    router.tell(new GroupRouter.UseView(view));
+    return KvClients.inNode(GroupClient.of(router), new ClusterDirectory(view), settings, here.time(), world.newRandom());
   }
 
   /** A group that stands alone has no upgrader, and a store of the first level would never spill. */
@@ -100,7 +130,7 @@ public final class KvSimulation {
 
   /** Creates a client with these settings. */
   public Client newClient(KvSettings settings) {
-    return new Client(++clients, settings);
+    return new Client(++clients, settings, Optional.empty());
   }
 
   /** Creates a client that gives up after this time. */
@@ -109,6 +139,11 @@ public final class KvSimulation {
     return newClient(new KvSettings(usual.bounds(), patience, shorter(usual.attemptTimeout(), patience),
         shorter(usual.silenceTimeout(), patience), usual.maxPendingOperations(), usual.maxPendingBytes(),
         usual.maxPendingAnswerBytes()));
+  }
+
+  /** Creates a client whose single calls use the router of this replica's node while it runs, as REST requests do. */
+  public Client newClientAt(PeerId peer) {
+    return new Client(++clients, KvSettings.from(defaults()), Optional.of(simulation.node(peer)));
   }
 
   private static Duration shorter(Duration one, Duration other) {
@@ -135,27 +170,22 @@ public final class KvSimulation {
     private final int number;
     private final Node node;
     private final KvSettings settings;
+    private final Optional<Node> gateway;
     private final UUID sessionId;
     private long nextSequence;
     private KvClient store;
 
-    private Client(int number, KvSettings settings) {
+    private Client(int number, KvSettings settings, Optional<Node> gateway) {
       this.number = number;
       this.settings = settings;
+      this.gateway = gateway;
       sessionId = new UUID(world.seed(), number);
       node = world.addNode("c" + number, this::run);
       node.start();
     }
 
     private void run(Node here) {
-      ActorRef<GroupRouter.Command> router =
-          here.spawn(GroupRouter.create(settings.routing(), Optional.empty(), new SimulatedActors(world, here, world::node),
-              here.clock()::nanos), "router");
-      SortedMap<String, String> addresses = new TreeMap<>();
-      simulation.peers().stream().map(PeerId::node).forEach(id -> addresses.put(id, id));
-      ClusterView view = new ClusterView(1, new TreeMap<>(Map.of(GROUP, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);
-      router.tell(new GroupRouter.UseView(view));
-      store = KvClients.inNode(GroupClient.of(router), new ClusterDirectory(view), settings, here.time(), world.newRandom());
+      store = startRouter(here, settings, false);
     }
 
     public Node node() {
@@ -177,12 +207,18 @@ public final class KvSimulation {
       // Until the call returns its outcome is unknown. That remains so if the run ends first.
       int at = history.size();
       history.add(new Operation(number, key, call, new Outcome.Unknown(), invoked, invoked));
-      long repeatedBefore = node.repeatedMessages();
-      Outcome outcome = KvCalls.outcome(world.kernel().await(kv().execute(KvCalls.request(key, call, consistency))));
-      Outcome known = node.repeatedMessages() == repeatedBefore ? outcome : withoutRefusals(outcome);
+      Node sender = gateway.filter(Node::isUp).orElse(node);
+      long repeatedBefore = sender.repeatedMessages();
+      Outcome outcome = execute(sender, KvCalls.request(key, call, consistency));
+      Outcome known = sender.repeatedMessages() == repeatedBefore ? outcome : withoutRefusals(outcome);
       history.set(at, new Operation(number, key, call, known, invoked, ++moment));
       world.observer().onClient(node.id(), key, call, known);
       return outcome;
+    }
+
+    private Outcome execute(Node sender, KvRequest request) {
+      return sender.equals(node) ? KvCalls.outcome(world.kernel().await(kv().execute(request)))
+          : KvCalls.awaitUnlessCrashed(sender, () -> clientsOfNodes.get(sender.id()).execute(request));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.all;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.Simulation;
+import io.flotilla.simulation.kv.KvCalls;
 import io.flotilla.simulation.kv.KvSimulation;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
@@ -162,12 +163,15 @@ public final class Swarm {
         .config("flotilla.raft.catch-up-message-size = " + (random.nextInt(3) > 0 ? 262_144 : 1024));
   }
 
+  /** With odd seeds, the group begins with three voters, and each of their nodes has a client too. */
   private static void playStore(World world) {
     RandomGenerator random = world.newRandom();
     Faults faults = Faults.swarm(random.nextLong()).withoutClients();
-    KvSimulation store = KvSimulation.start(group(world, random).faults(faults));
+    boolean usesNodes = world.seed() % 2 != 0;
+    Simulation prepared = group(world, random).faults(faults);
+    KvSimulation store = usesNodes ? KvSimulation.startWithRouters(prepared.peers(3)) : KvSimulation.start(prepared);
     Simulation group = store.group();
-    Workload workload = new Workload(store, random);
+    Workload workload = new Workload(store, random, usesNodes ? group.peers().stream().limit(3).toList() : List.of());
     workload.begin();
     group.run(CHAOS);
     group.heal();
@@ -195,24 +199,30 @@ public final class Swarm {
 
     private final KvSimulation store;
     private final RandomGenerator random;
+    private final List<PeerId> gateways;
     private final int clients;
     private final int keys;
     private final AtomicInteger ended = new AtomicInteger();
     private boolean ending;
     private int lastValue;
 
-    Workload(KvSimulation store, RandomGenerator random) {
+    Workload(KvSimulation store, RandomGenerator random, List<PeerId> gateways) {
       this.store = store;
       this.random = random;
-      clients = 1 + random.nextInt(MAX_CLIENTS);
+      this.gateways = gateways;
+      clients = gateways.size() + 1 + random.nextInt(MAX_CLIENTS - gateways.size());
       keys = 1 + random.nextInt(MAX_KEYS);
     }
 
     void begin() {
       for (int i = 0; i < clients; i++) {
-        KvSimulation.Client client = random.nextInt(3) == 0 ? store.newImpatientClient() : store.newClient();
+        KvSimulation.Client client = i < gateways.size() ? store.newClientAt(gateways.get(i)) : newExternalClient();
         store.group().go("client", () -> run(client));
       }
+    }
+
+    private KvSimulation.Client newExternalClient() {
+      return random.nextInt(3) == 0 ? store.newImpatientClient() : store.newClient();
     }
 
     void end() {
@@ -242,7 +252,7 @@ public final class Swarm {
         case 2, 3, 4 -> client.append(key, value());
         case 5 -> client.call(key, new Call.Cas(lastVersion, value()));
         case 6 -> random.nextInt(4) == 0 ? client.call(key, new Call.Delete()) : client.put(key, value());
-        case 7 -> client.leaseGet(key);
+        case 7 -> gateways.isEmpty() || KvCalls.isTimeForLeaseReads(store.group().world()) ? client.leaseGet(key) : client.get(key);
         default -> client.get(key);
       };
     }

@@ -56,7 +56,7 @@ public final class BackupSwarm {
       repeat(() -> witnesses.transfer(story.cluster().newClient(DOOR, unsteady()), anyAccount(), anyAccount()), 300);
     }
     repeat(() -> witnesses.backUp(story.cluster().backups(DOOR, unsteady()), BackupStory.OWNER), 300);
-    new ShardSwarm(story, random, groups).disturb();
+    new ShardSwarm(story, random, groups).maybeWithLocalReplicas().disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
     story.end();
@@ -108,7 +108,7 @@ public final class BackupSwarm {
         story.shards.advance(100);
       }
     });
-    new ShardSwarm(story.shards, random, RestoreStory.GROUPS).disturb();
+    new ShardSwarm(story.shards, random, RestoreStory.GROUPS).maybeWithLocalReplicas().disturb();
     story.world.advance(ShardSwarm.LONGEST_FAULT);
     story.await(done);
     story.repeat(RestoreCommand.class);

@@ -58,7 +58,7 @@ public final class CacheSwarm {
     IntStream.range(0, 1 + random.nextInt(3)).forEach(_ -> startReader());
     int longestPauseMillis = 200 + random.nextInt(3_000);
     IntStream.range(0, 1 + random.nextInt(2)).forEach(_ -> startWriter(longestPauseMillis));
-    new ShardSwarm(story.shards, random, groups).disturb();
+    new ShardSwarm(story.shards, random, groups).maybeWithLocalReplicas().disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
     story.shards.expect(() -> busy == 0 && !story.shards.isMoving(), "clients or moves do not end");

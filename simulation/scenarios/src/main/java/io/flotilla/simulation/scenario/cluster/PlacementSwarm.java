@@ -29,7 +29,7 @@ public final class PlacementSwarm {
     World world = story.world();
     RandomGenerator random = world.newRandom();
     story.store().useKeysUntilEnd(3, 40);
-    story.store().readOnAllNodesUntilEnd();
+    story.store().useAllNodesUntilEnd();
     world.nodes().stream().filter(node -> !node.isUp()).forEach(Node::start);
     world.network().setConditions(Faults.swarm(random.nextLong()).links());
     for (int event = 0; event < EVENTS; event++) {

@@ -12,6 +12,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -147,7 +148,21 @@ public final class ShardStory {
     expect(() -> cluster.registry().nodes().size() == world.nodes().size(), "the nodes do not join");
     executeAll(Stream.concat(Stream.of(Registry.META, ShardMap.FIRST_GROUP).map(id -> new RegistryCommand.SetMembers(id, Members.ofVoters(nodesOf(id)))),
         IntStream.rangeClosed(2, groups).mapToObj(number -> addition("g" + number))));
-    expect(() -> cluster.registry().groups().values().stream().allMatch(GroupEntry::settled), "the groups do not start");
+    expect(this::areGroupsSettled, "the groups do not start");
+  }
+
+  /** Replaces one voter of each of the store's groups with the clients' node, so that followers answer the clients. */
+  void moveReplicasToDoor() {
+    expect(() -> cluster.registry().nodes().containsKey(door) && areGroupsSettled(), "the clients' node does not join");
+    executeAll(cluster.registry().groups().values().stream().filter(GroupEntry::takesShards).map(group -> {
+      List<String> voters = Stream.concat(group.inForce().voters().stream().skip(1), Stream.of(door)).toList();
+      return new RegistryCommand.SetMembers(group.id(), Members.ofVoters(voters));
+    }));
+    expect(this::areGroupsSettled, "the replicas do not move");
+  }
+
+  private boolean areGroupsSettled() {
+    return cluster.registry().groups().values().stream().allMatch(GroupEntry::settled);
   }
 
   private RegistryCommand addition(String group) {
@@ -435,15 +450,18 @@ public final class ShardStory {
     }
   }
 
-  /** Starts a reader on each data node. The other clients use a node without replicas, so no follower serves them. */
-  void readOnAllNodesUntilEnd() {
+  /** Starts a client on each data node that may fail. It mostly reads, at times under the leader's lease. */
+  void useAllNodesUntilEnd() {
     RandomGenerator random = world.newRandom();
     world.nodes().stream().filter(node -> !node.id().equals(door) && !PeerId.isWitness(node.id())).forEach(node -> go(() -> {
       Client client = newClient();
       while (!isEnding) {
         announceMoves();
-        if (node.isUp()) {
-          client.tryToRead(node, key(random.nextInt(shards * keysPerShard)));
+        String key = key(random.nextInt(shards * keysPerShard));
+        if (node.isUp() && random.nextInt(8) == 0) {
+          client.call(node, key, new Call.Put(client.number + "." + client.sequence + " "));
+        } else if (node.isUp()) {
+          client.tryToRead(node, key);
         }
         pause(random, 40);
       }
@@ -490,7 +508,9 @@ public final class ShardStory {
     private void tryToRead(Node node, String key) {
       int incarnation = node.incarnation();
       long invoked = ++moment;
-      CompletableFuture<KvReply> reply = cluster.client(node.id()).get(key).toCompletableFuture();
+      KvRequest get = new KvRequest.Get(Key.of(key),
+          KvCalls.isTimeForLeaseReads(world) ? KvRequest.Consistency.LEASE : KvRequest.Consistency.LINEARIZABLE);
+      CompletableFuture<KvReply> reply = cluster.client(node.id()).execute(get).toCompletableFuture();
       while (!reply.isDone() && node.isUp() && node.incarnation() == incarnation) {
         advance(2);
       }
@@ -500,20 +520,30 @@ public final class ShardStory {
     }
 
     Outcome call(String key, Call call) {
+      return call(world.node(door), key, call);
+    }
+
+    /** Only the first attempt goes through this node, which may fail. */
+    private Outcome call(Node first, String key, Call call) {
       SessionStamp stamp = new SessionStamp(new UUID(7, number), sequence++);
       KvRequest request = KvCalls.request(key, call);
       long invoked = ++moment;
       int at = history.size();
       history.add(new Operation(number, key, call, new Outcome.Unknown(), invoked, invoked));
-      Outcome outcome = new Outcome.Unknown();
+      Outcome outcome = first.id().equals(door) ? new Outcome.Unknown()
+          : KvCalls.awaitUnlessCrashed(first, () -> attempt(first.id(), request, stamp));
       while (outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NotApplied) {
-        KvClient client = cluster.client(door);
-        outcome = KvCalls.outcome(world.kernel().await(request instanceof KvRequest.Write write ? client.execute(write, stamp) : client.execute(request)));
+        outcome = KvCalls.outcome(world.kernel().await(attempt(door, request, stamp)));
         advance(RETRY_PAUSE_MILLIS);
       }
       history.set(at, new Operation(number, key, call, outcome, invoked, ++moment));
       world.observer().onClient("c" + number, key, call, outcome);
       return outcome;
+    }
+
+    private CompletionStage<KvReply> attempt(String node, KvRequest request, SessionStamp stamp) {
+      KvClient client = cluster.client(node);
+      return request instanceof KvRequest.Write write ? client.execute(write, stamp) : client.execute(request);
     }
   }
 }

@@ -39,10 +39,18 @@ public final class ShardSwarm {
     int nodes = world.seed() % 4 == 0 ? 5 : NODES;
     ShardStory story = ShardStory.onSharedNodes(world, nodes, groups, 1 + random.nextInt(MAX_SHARDS));
     story.useKeysUntilEnd(1 + random.nextInt(MAX_CLIENTS), 60);
-    story.readOnAllNodesUntilEnd();
+    story.useAllNodesUntilEnd();
     new ShardSwarm(story, random, groups).disturb(nodes);
     story.readAll();
     story.end();
+  }
+
+  /** With odd seeds, the clients' node gets a replica of each group. Otherwise only leaders would answer their requests. */
+  public ShardSwarm maybeWithLocalReplicas() {
+    if (world.seed() % 2 != 0) {
+      story.moveReplicasToDoor();
+    }
+    return this;
   }
 
   /** Changes shards and stops nodes for a while. The last fault may last for {@link #LONGEST_FAULT} after this method returns. */

@@ -60,7 +60,7 @@ public final class CoordinationScenarios {
       CoordinationStory story = new CoordinationStory(world, world.random().nextInt(4) == 0, "");
       useEverything(story);
       story.repeat(2000, () -> jumpWallClocks(story));
-      new ShardSwarm(story.shards, story.random, 2).disturb();
+      new ShardSwarm(story.shards, story.random, 2).maybeWithLocalReplicas().disturb();
       world.advance(ShardSwarm.LONGEST_FAULT);
       story.end();
     });

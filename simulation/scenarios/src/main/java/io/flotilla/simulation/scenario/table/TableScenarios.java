@@ -81,7 +81,7 @@ public final class TableScenarios {
     story.awaitMoves();
     RandomUse use = new RandomUse(story);
     useDuring(story, List.of(use::step, counters.newClient(), counters.newClient(), counters.newClient()), 200, () -> {
-      new ShardSwarm(story.shards, story.random, TableStory.GROUPS).disturb();
+      new ShardSwarm(story.shards, story.random, TableStory.GROUPS).maybeWithLocalReplicas().disturb();
       story.world.advance(ShardSwarm.LONGEST_FAULT);
     });
     counters.checkAll();

@@ -76,7 +76,7 @@ public final class AddSwarm {
 
   private void play(int groups) {
     IntStream.range(0, 3 + random.nextInt(3)).forEach(_ -> story.go(this::work));
-    new ShardSwarm(story, random, groups).disturb();
+    new ShardSwarm(story, random, groups).maybeWithLocalReplicas().disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
     story.end();

@@ -50,7 +50,7 @@ public final class RangeSwarm {
 
   private void play() {
     IntStream.range(0, CLIENTS).forEach(client -> story.go(() -> work(client * SHARDS_PER_CLIENT)));
-    new ShardSwarm(story, random, groups).disturb();
+    new ShardSwarm(story, random, groups).maybeWithLocalReplicas().disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
     story.end();

@@ -70,7 +70,7 @@ public final class TransactionSwarm {
     List<KvClient> clients = gates.stream().map(gate -> story.cluster().newClient(DOOR, gate)).toList();
     IntStream.range(0, 4 + random.nextInt(3)).map(thread -> thread % gates.size())
         .forEach(own -> story.go(() -> work(gates.get(own), clients.get(own))));
-    new ShardSwarm(story, random, groups).disturb();
+    new ShardSwarm(story, random, groups).maybeWithLocalReplicas().disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
     story.end();
