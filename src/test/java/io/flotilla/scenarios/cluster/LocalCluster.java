@@ -296,9 +296,10 @@ public final class LocalCluster implements AutoCloseable {
     return Await.value("%s of %s on %s".formatted(field, groupId, id), () -> replica(groupId, id)).path(field).asLong();
   }
 
-  /** Waits until the node's replica has applied everything that the leader has committed so far. */
+  /** Waits until the node's replica has applied everything that any replica has committed so far. A follower may be ahead of its leader. */
   public void awaitCaughtUp(String groupId, String id) {
-    long commitIndex = replicaNumber(groupId, leader(groupId), "commitIndex");
+    long commitIndex = Await.value("the status of " + groupId, () -> group(leader(groupId), groupId))
+        .findValues("commitIndex").stream().mapToLong(JsonNode::asLong).max().orElseThrow();
     Await.until("%s of %s has applied %d".formatted(id, groupId, commitIndex),
         () -> replica(groupId, id).orElseThrow().path("lastApplied").asLong() >= commitIndex);
   }
