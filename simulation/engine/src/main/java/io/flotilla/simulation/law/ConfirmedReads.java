@@ -42,7 +42,8 @@ public final class ConfirmedReads implements Law {
 
   private record Term(PeerId leader, long term) {}
 
-  private record Asked(long round, long leastIndex, boolean isLeased) {}
+  /** {@code wasConfirmed}: by a lease at its arrival, or by a quorum before the leader held it back. */
+  private record Asked(long round, long leastIndex, boolean wasConfirmed) {}
 
   private final Map<Term, Leadership> leaderships = new HashMap<>();
 
@@ -80,7 +81,20 @@ public final class ConfirmedReads implements Law {
         default -> { }
       }
     }
+    keepConfirmations(stepped, own);
     checkAsked(stepped);
+  }
+
+  /** The quorum may change while a confirmed read waits for the commit of an offer. */
+  private static void keepConfirmations(Stepped stepped, Leadership own) {
+    if (stepped.after().role() instanceof Role.Leader leader) {
+      for (ReadRounds.Pending held : leader.reads().held()) {
+        Asked asked = own.reads.get(held.reader());
+        if (asked != null && !asked.wasConfirmed && isConfirmed(stepped, own, held.reader(), asked)) {
+          own.reads.put(held.reader(), new Asked(asked.round, asked.leastIndex, true));
+        }
+      }
+    }
   }
 
   private static void checkAsked(Stepped stepped) {
@@ -111,7 +125,7 @@ public final class ConfirmedReads implements Law {
     Asked asked = reader.replica().equals(stepped.peer()) ? own.reads.remove(reader) : own.reads.get(reader);
     Law.require(asked != null, "Confirmed reads: %s serves %s, which does not wait in term %d", stepped.peer(), reader, after.currentTerm());
     Law.require(readIndex >= asked.leastIndex, "Confirmed reads: %s serves %s, asked at %s, at %d", stepped.peer(), reader, asked, readIndex);
-    Law.require(asked.isLeased || isConfirmed(stepped, own, reader, asked),
+    Law.require(asked.wasConfirmed || isConfirmed(stepped, own, reader, asked),
         "Confirmed reads: %s, in term %d, serves read %d, but no majority has confirmed that it still leads", stepped.peer(), after.currentTerm(),
         reader.readId());
   }
