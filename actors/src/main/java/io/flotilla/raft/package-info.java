@@ -15,7 +15,8 @@
  * RaftCore.onPersisted} on each server once its entries are on disk (a follower acknowledges them, the leader counts itself),
  * {@code Replication.onAppendAccepted} and {@code maybeCommit} on the leader again.
  * Next, follow an election through {@code Elections}, from {@code onElectionTimeout} to {@code onVoteGranted}. {@code Reads}, {@code
- * FollowerReads}, {@code MembershipChanges}, {@code Transfers}, {@code Witnesses}, {@code Resting} and {@code Stalls} can wait until you need them.
+ * FollowerReads}, {@code FollowerCommit}, {@code MembershipChanges}, {@code Transfers}, {@code Witnesses}, {@code Resting} and {@code Stalls}
+ * can wait until you need them.
  *
  * <p>These rules hold in the package:
  *
