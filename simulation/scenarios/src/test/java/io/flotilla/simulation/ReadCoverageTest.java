@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A router turns to the leader whenever its follower fails. So the swarms would also pass if no follower ever served a read. */
+/** A router turns to the leader whenever its follower fails. So the swarms would also pass if no follower ever served a request. */
 @Tag("slow")
 @Tag("consensus")
 class ReadCoverageTest {
@@ -54,6 +54,28 @@ class ReadCoverageTest {
       missing.removeIf(circumstance -> counts.getOrDefault(circumstance, 0) >= ENOUGH_READS);
     }
     assertThat(missing).as("the counts are %s", counts).isEmpty();
+  }
+
+  /** In Raft's own swarms, followers serve requests with every fourth seed. SWARM15 has witnesses, which rule offers out. */
+  @ParameterizedTest(name = "{0}: {2}")
+  @CsvSource({"SWARM1, 4, FIRST_COMMIT EARLY_ANSWER HELD_READ",
+      "SWARM19, 4, FIRST_COMMIT EARLY_ANSWER",
+      "SWARM23, 4, FIRST_COMMIT EARLY_ANSWER HELD_READ",
+      "SWARM24, 1, FIRST_COMMIT EARLY_ANSWER HELD_READ",
+      "SWARM3, 1, FIRST_COMMIT EARLY_ANSWER",
+      "SWARM6, 1, FIRST_COMMIT EARLY_ANSWER",
+      "SWARM11, 1, FIRST_COMMIT EARLY_ANSWER",
+      "SWARM14, 1, FIRST_COMMIT EARLY_ANSWER",
+      "SWARM20, 1, FIRST_COMMIT EARLY_ANSWER"})
+  void followersUseOffers(String swarmId, long seedStep, String uses) {
+    List<String> missing = new ArrayList<>(List.of(uses.split(" ", -1)));
+    for (int turn = 1; turn <= SEEDS && !missing.isEmpty(); turn++) {
+      ScenarioRun run = Players.play(Scenarios.find(swarmId).orElseThrow(), turn * seedStep);
+      assertThat(run.failure()).as(run.toString()).isEmpty();
+      run.offerUses().keySet().forEach(use -> missing.remove(use.name()));
+    }
+
+    assertThat(missing).isEmpty();
   }
 
   /** Counts the linearizable reads that followers serve, except for those of the registry, which all nodes read anyway. */

@@ -23,7 +23,9 @@ class LessonsTest {
       "stale-snapshot-installed",
       "n# has lost writes that it had already applied: the old snapshot has reset its state machine to entry #.",
       "read-without-quorum",
-      "The client reads the stale value x=# from the old leader n#, although the new leader n# has already acknowledged x=#.");
+      "The client reads the stale value x=# from the old leader n#, although the new leader n# has already acknowledged x=#.",
+      "read-ignores-offer",
+      "The client reads the stale value x=# from the leader n#, although the follower n# has already acknowledged x=#.");
 
   @Test
   void eachMutantOfTheRaftLabsHasALesson() throws IOException {

@@ -53,6 +53,7 @@ import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.RarePitfallScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.WitnessScenarios;
+import io.flotilla.simulation.scenario.reads.FollowerCommitScenarios;
 import io.flotilla.simulation.scenario.reads.LocalReplicaScenarios;
 import io.flotilla.simulation.scenario.reads.ReadIndexScenarios;
 import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
@@ -78,7 +79,7 @@ public final class Scenarios {
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(), RecoveryScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
-      ReadIndexScenarios.all(), LocalReplicaScenarios.all(), RarePitfallScenarios.all(),
+      ReadIndexScenarios.all(), LocalReplicaScenarios.all(), FollowerCommitScenarios.all(), RarePitfallScenarios.all(),
       ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),

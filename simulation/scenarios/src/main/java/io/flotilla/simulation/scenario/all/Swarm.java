@@ -108,12 +108,12 @@ public final class Swarm {
   /** Half of the first voters are declared lost again and again, although they keep running and the members change. */
   private static void playLostNodes(World world) {
     RandomGenerator random = world.newRandom();
-    int half = 1 + random.nextInt(3);
+    int half = followersServe(world) ? 1 : 1 + random.nextInt(3); // Larger groups make no offers.
     Simulation simulation = group(world, random).peers(2 * half).faults(Faults.swarm(random.nextLong())).start();
     List<PeerId> lost = simulation.peers().stream().limit(half).toList();
     for (int round = 0; round < DECLARATIONS; round++) {
       simulation.run(CHAOS.dividedBy(DECLARATIONS));
-      LostHalfScenarios.declare(simulation, random.nextInt(4) > 0 ? lost : List.of());
+      LostHalfScenarios.declare(simulation, random.nextInt(followersServe(world) ? 2 : 4) > 0 ? lost : List.of());
     }
     expectRecovery(simulation);
   }

@@ -35,7 +35,8 @@ public final class RaftLessons {
         Lesson.of("BR2", "OldEntryOnAMajority", SINGLE_ENTRIES, RaftLessons::oldEntryOnAMajority),
         Lesson.of("BR3", "SecondVoteAfterRestart", "", RaftLessons::secondVoteAfterRestart),
         Lesson.of("BR4", "SnapshotAndLateAppends", SHORT_LOG, RaftLessons::snapshotAndLateAppends),
-        Lesson.of("BR5", "ReadAtTheOldLeader", "", RaftLessons::readAtTheOldLeader));
+        Lesson.of("BR5", "ReadAtTheOldLeader", "", RaftLessons::readAtTheOldLeader),
+        Lesson.of("BR6", "ReadAfterAFollowersCommit", "", RaftLessons::readAfterFollowersCommit));
   }
 
   /** Two candidates of one term. One stalled before it asked for votes, and the voter has voted for the other (§5.2). */
@@ -157,6 +158,26 @@ public final class RaftLessons {
     lesson.failIf(() -> written instanceof Reply.Applied && sees(read, oldIndex), A_MOMENT, "LinearizableReads",
         "The client reads the stale value x=1 from the old leader %s, although the new leader %s has already acknowledged x=2."
             .formatted(former, successor));
+  }
+
+  /** The leader gets no acknowledgement for an entry that it has offered. The third server lacks it, but confirms the leadership. */
+  private static void readAfterFollowersCommit(Lesson lesson) {
+    Simulation group = lesson.group();
+    PeerId leader = lesson.awaitFirstLeader();
+    PeerId follower = lesson.allBut(leader).getFirst();
+    PeerId third = lesson.allBut(leader).getLast();
+    Reply _ = await(lesson, group.client().propose(leader, Lesson.command("x=1")));
+    long oldIndex = lesson.state(leader).commitIndex();
+    group.disconnect(third);
+    Reply written = await(lesson, group.client().proposeFrom(follower, leader, Lesson.command("x=2")));
+    group.disconnect(follower);
+    group.reconnect(third);
+    lesson.cue("The follower %s has committed x=2 and answered its client, but its acknowledgement will not reach the leader %s. "
+        + "Now a client reads from %2$s, which must wait until it has committed the entry that it offered.", follower, leader);
+    CompletableFuture<Reply> read = group.client().read(leader).toCompletableFuture();
+    lesson.failIf(() -> written instanceof Reply.Applied && sees(read, oldIndex), A_MOMENT, "LinearizableReads",
+        "The client reads the stale value x=1 from the leader %s, although the follower %s has already acknowledged x=2."
+            .formatted(leader, follower));
   }
 
   private static boolean sees(CompletableFuture<Reply> read, long index) {

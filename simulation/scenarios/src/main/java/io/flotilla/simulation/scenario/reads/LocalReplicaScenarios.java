@@ -82,8 +82,12 @@ public final class LocalReplicaScenarios {
   }
 
   private static boolean isNew(Object message) {
-    return message instanceof RaftPeer.PeerMessage(_, RaftMessage.ForReads _, _)
-        || (message instanceof Requests sent && sent.requests().stream().anyMatch(Request.IndexedRead.class::isInstance));
+    return switch (message) {
+      case RaftPeer.PeerMessage(_, RaftMessage raft, _) -> isNew(raft);
+      case Requests sent -> sent.requests().stream().anyMatch(LocalReplicaScenarios::isNew);
+      case RaftMessage.ForReads _, RaftMessage.Offer _, Request.IndexedRead _, Request.ProposeFrom _, Request.AnswerEarly _ -> true;
+      default -> false;
+    };
   }
 
   /** A learner never campaigns, so only the watcher's linearizable retry can notice. First the replica is cut off, then its node. */

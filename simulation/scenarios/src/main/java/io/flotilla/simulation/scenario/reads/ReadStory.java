@@ -13,7 +13,6 @@ import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.LinkConditions;
-import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
-/** Support for scenarios of follower reads: a resting group whose nodes are 10 ms apart, and have each written once. */
+/** Support for scenarios of follower reads and commits: a resting group whose nodes are 10 ms apart, and have each written once. */
 final class ReadStory {
   static final String LAW = "Local reads";
   static final int ROUND_TRIP_MILLIS = 10;
@@ -41,8 +41,8 @@ final class ReadStory {
   /** Another follower. */
   final PeerId other;
 
-  private ReadStory(World world, int voters) {
-    group = Simulation.in(world).peers(voters).pulses().network(ZONES);
+  private ReadStory(Simulation prepared) {
+    group = prepared.pulses().network(ZONES);
     routers = Routers.start(group);
     settle();
     group.peers().forEach(this::write);
@@ -52,10 +52,14 @@ final class ReadStory {
     other = allExcept(leader).getLast();
   }
 
-  /** In the end, the replicas must have answered all requests. */
   static Scenario of(String id, String title, int voters, Consumer<ReadStory> plot) {
+    return of(id, title, group -> group.peers(voters), plot);
+  }
+
+  /** In the end, the replicas must have answered all requests. */
+  static Scenario of(String id, String title, UnaryOperator<Simulation> prepare, Consumer<ReadStory> plot) {
     return new Scenario(id, title, world -> {
-      ReadStory story = new ReadStory(world, voters);
+      ReadStory story = new ReadStory(prepare.apply(Simulation.in(world)));
       plot.accept(story);
       story.heal();
       story.group.expectService(LIMIT);
@@ -120,7 +124,7 @@ final class ReadStory {
 
   void expectWaiting(CompletableFuture<?> reply) {
     advance(1);
-    require(!reply.isDone(), LAW, "a read should still wait, but has got %s", reply.getNow(null));
+    require(!reply.isDone(), LAW, "a request should still wait, but has got %s", reply.getNow(null));
   }
 
   // Faults
