@@ -32,7 +32,11 @@ public final class ReadIndexScenarios {
         ReadStory.of("FR8", "ReadIndexMeetsAConflict", 3, ReadIndexScenarios::meetsConflict),
         ReadStory.of("FR9", "NoticesOnlyForWatchers", 3, ReadIndexScenarios::notices),
         ReadStory.of("FR10", "ReadBesideOtherReaders", 3, ReadIndexScenarios::besideOthers),
-        ReadStory.of("FR20", "RestingLeaderLosesARound", 5, ReadIndexScenarios::lostRound));
+        ReadStory.of("FR20", "RestingLeaderLosesARound", 5, ReadIndexScenarios::lostRound),
+        ReadStory.of("FR21", "NoticesWithoutOffers", group -> group.config("flotilla.raft.follower-commit = off"), story -> {
+          oneRoundTrip(story);
+          notices(story);
+        }));
   }
 
   private static void oneRoundTrip(ReadStory story) {
@@ -134,7 +138,7 @@ public final class ReadIndexScenarios {
   }
 
   private static void notices(ReadStory story) {
-    List<RaftMessage> toReader = story.withhold(story.other, RaftMessage.CommitNotice.class::isInstance);
+    List<RaftMessage> toReader = story.withhold(story.other, ReadIndexScenarios::isNoticeOrOffer);
     story.expectAnswer(story.other, Kind.QUERY, ROUND_TRIP_MILLIS);
     story.expectAnswer(story.follower, Kind.QUERY, ROUND_TRIP_MILLIS);
     CompletableFuture<GroupReply> watch = story.routers.send(story.follower, Kind.LONG_QUERY);
@@ -144,10 +148,14 @@ public final class ReadIndexScenarios {
     story.expectAnswer(watch, ROUND_TRIP_MILLIS / 2);
 
     story.advance(31_000);
-    List<RaftMessage> toFormerWatcher = story.withhold(story.follower, RaftMessage.CommitNotice.class::isInstance);
+    List<RaftMessage> toFormerWatcher = story.withhold(story.follower, ReadIndexScenarios::isNoticeOrOffer);
     story.write(story.leader);
     story.advance(ROUND_TRIP_MILLIS);
     require(toReader.isEmpty() && toFormerWatcher.isEmpty(), LAW, "followers without a watcher get %s and %s", toReader, toFormerWatcher);
+  }
+
+  private static boolean isNoticeOrOffer(RaftMessage message) {
+    return message instanceof RaftMessage.CommitNotice || message instanceof RaftMessage.Offer;
   }
 
   /** First one read follows another closely. Then more reads arrive than rounds may be in progress. */
