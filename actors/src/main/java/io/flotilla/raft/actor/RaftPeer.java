@@ -44,7 +44,7 @@ import org.slf4j.Logger;
 
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
- * {@link Admission} decides which commands to refuse because there is no room for them, and {@link SnapshotCycle} when to take a snapshot.
+ * {@link ClientCommands} decides which commands to refuse, and {@link SnapshotCycle} when to take a snapshot.
  * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls. {@link CatchUp} sends and installs snapshots.
  */
 public final class RaftPeer {
@@ -102,12 +102,9 @@ public final class RaftPeer {
   private final ActorRef<RaftLog.Command> log;
   private final TimerScheduler<Command> timers;
   private final WriteQueue writeQueue;
-  private final WaitingProposals proposals = new WaitingProposals();
-  private final EarlyAnswers earlyAnswers = new EarlyAnswers();
+  private final ClientCommands commands;
   private final WaitingReads reads;
   private final NodeBudget.Share budget;
-  private final Admission admission;
-  private final HeldRefusals heldRefusals;
   private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
@@ -143,8 +140,7 @@ public final class RaftPeer {
     this.reads = new WaitingReads(replica.random());
     this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES, replica.watchdog().disk());
     this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
-    this.admission = new Admission(replica, budget);
-    this.heldRefusals = new HeldRefusals(admission);
+    this.commands = ClientCommands.of(replica, budget);
     this.pushBack = new PushBack(budget);
     this.monitor = new ReplicaMonitor(replica, context.getSelf(), watchedMachine, writeQueue, budget);
     this.snapshots = new SnapshotTransfers(context, timers, replica, log, monitor::wasFull);
@@ -171,7 +167,7 @@ public final class RaftPeer {
         yield recovering(Optional.of(recovered));
       }
       case StateMachineActor.StateRestored restored -> {
-        admission.use(restored.check());
+        commands.admission().use(restored.check());
         yield onRecovered(found.orElseThrow());
       }
       case Command early -> {
@@ -213,7 +209,7 @@ public final class RaftPeer {
     }
     monitor.onHeard(received.message().from(), received.hasRoom());
     if (received.message() instanceof RaftMessage.Offer offer) {
-      earlyAnswers.onOffer(offer);
+      commands.earlyAnswers().onOffer(offer);
     }
     RaftState next = step(state, new Input.Received(pushBack.filter(received.message())));
     return isContradicted ? awaitingQuarantine() : running(next);
@@ -278,8 +274,8 @@ public final class RaftPeer {
           timers.startSingleTimer(timer, new TimerFired(timer), draw(min, max));
       case Effect.CancelTimer(var timer) -> timers.cancel(timer);
       case Effect.ApplyCommitted(var entries) -> applyCommitted(entries);
-      case Effect.Accepted accepted -> proposals.onAccepted(accepted);
-      case Effect.Refused refused -> proposals.onRefused(refused);
+      case Effect.Accepted accepted -> commands.proposals().onAccepted(accepted);
+      case Effect.Refused refused -> commands.proposals().onRefused(refused);
       case Effect.ReadReady(var readIds, var readIndex) -> query(readIds, readIndex);
       case Effect.ReadRefused(var readIds, _) -> reads.onRefused(readIds);
       case Effect.RoleChanged changed -> onRoleChanged(next, changed);
@@ -299,8 +295,7 @@ public final class RaftPeer {
     handedOverIndex = entries.getLast().index();
     snapshotCycle.onCommitted(entries);
     pushBack.onCommitted(entries);
-    List<StateMachineActor.WaitingProposal> own = proposals.onCommitted(entries);
-    machine.tell(new StateMachineActor.Apply(entries, own.isEmpty() ? earlyAnswers.onCommitted(entries) : own));
+    machine.tell(new StateMachineActor.Apply(entries, commands.onCommitted(entries)));
   }
 
   /**
@@ -322,9 +317,8 @@ public final class RaftPeer {
         next.log().lastIndex(), next.commitIndex(), changed.reason().clause());
     replica.onRoleChange().accept(changed);
     if (!(changed.role() instanceof Role.Leader)) {
-      heldRefusals.onLeadershipLost();
-      proposals.onLeadershipLost();
-      budget.use(stateSizeBytes, proposals.inFlightBytes());
+      commands.onLeadershipLost();
+      budget.use(stateSizeBytes, commands.inFlightBytes());
     }
   }
 
@@ -382,28 +376,21 @@ public final class RaftPeer {
       switch (request) {
         case Request.AskWhetherLeader _ -> atOnce.add(replyTo, leadership(state, request));
         case Request.AnswerEarly ask -> {
-          earlyAnswers.onAsked(ask, replyTo);
+          commands.earlyAnswers().onAsked(ask, replyTo);
           atOnce.add(replyTo, leadership(state, request));
         }
-        case Request.Propose propose -> admit(state, propose, Optional.empty(), replyTo, atOnce).ifPresent(proposed::add);
-        case Request.ProposeFrom(var propose, var node, var runId) ->
-            admit(state, propose, Optional.of(new Input.Origin(node, runId, propose.requestId())), replyTo, atOnce).ifPresent(proposed::add);
+        case Request.Propose propose ->
+            commands.admit(state, stateSizeBytes, propose, Optional.empty(), replyTo, atOnce).ifPresent(proposed::add);
+        case Request.ProposeFrom(var propose, var node, var runId) -> {
+          Input.Origin origin = new Input.Origin(node, runId, propose.requestId());
+          commands.admit(state, stateSizeBytes, propose, Optional.of(origin), replyTo, atOnce).ifPresent(proposed::add);
+        }
         case Request.Read read -> arrived.add(read);
         case Request.IndexedRead read -> arrived.add(read);
       }
     }
     atOnce.send();
     return running(onReads(proposed.isEmpty() ? state : step(state, new Input.Propose(proposed)), arrived));
-  }
-
-  private Optional<Input.Proposal> admit(RaftState state, Request.Propose propose, Optional<Input.Origin> origin,
-      ActorRef<Replies> replyTo, ReplyBatches refusals) {
-    Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes());
-    if (refusal.isPresent()) {
-      heldRefusals.maybeHold(state, propose, refusal.get(), replyTo).ifPresent(reply -> refusals.add(replyTo, reply));
-      return Optional.empty();
-    }
-    return Optional.of(proposals.submit(propose, origin, replyTo));
   }
 
   private RaftState onReads(RaftState state, ArrivedReads arrived) {
@@ -464,7 +451,7 @@ public final class RaftPeer {
     return new ReplicaStatus(replica.groupId(), replica.self(), state.role().label(), state.leaderId(),
         state.currentTerm(), state.commitIndex(), state.lastApplied(), state.log().lastIndex(), state.snapshotIndex(),
         state.membership(), state.hasCaughtUp(), stateSizeBytes + budget.records().diskBytes(), state.log().sizeBytes(),
-        proposals.inFlightBytes(), reads.unanswered());
+        commands.inFlightBytes(), reads.unanswered());
   }
 
   // Disk, state machine, time
@@ -497,11 +484,9 @@ public final class RaftPeer {
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {
     alarm = progressed.alarm();
     monitor.useAlarm(alarm);
-    admission.use(progressed.check());
-    heldRefusals.onApplied(progressed.lastApplied());
+    commands.onProgressed(progressed);
     stateSizeBytes = progressed.stateSizeBytes();
-    proposals.onApplied(progressed.lastApplied());
-    budget.use(stateSizeBytes, proposals.inFlightBytes());
+    budget.use(stateSizeBytes, commands.inFlightBytes());
     reads.onAnswered(progressed.answeredReads());
     RaftState next = progressed.lastApplied() > state.lastApplied()
         ? step(state, new Input.AppliedUpTo(progressed.lastApplied(), budget.logCacheBytes()))
