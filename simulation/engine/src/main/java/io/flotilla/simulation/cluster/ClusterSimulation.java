@@ -188,6 +188,9 @@ public final class ClusterSimulation {
     core.add(new CheckService(node, config, settings.version()));
     moreServices.forEach(service -> core.add(service.apply(node)));
     started.put(machine.id(), new Started(core, core.start(_ -> { }), store, access));
+    if (world.hasBackgroundReaders() && !node.isWitness()) {
+      BackgroundReader.start(machine, node);
+    }
   }
 
   private NodeCore.Settings settingsOf(Node machine, Installation program, KvSettings kv) {

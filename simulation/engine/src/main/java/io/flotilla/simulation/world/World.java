@@ -43,6 +43,7 @@ public final class World implements AutoCloseable {
   private final Kernel kernel;
   private final SplittableRandom seeds;
   private final RandomGenerator random;
+  private boolean hasBackgroundReaders;
   private final Trace trace;
   private final Network network;
   private final RecordLimits recordLimits;
@@ -117,6 +118,15 @@ public final class World implements AutoCloseable {
 
   public RecordLimits recordLimits() {
     return recordLimits;
+  }
+
+  /** Each node of a cluster that starts from now on reads from all groups. */
+  public void addBackgroundReaders() {
+    hasBackgroundReaders = true;
+  }
+
+  public boolean hasBackgroundReaders() {
+    return hasBackgroundReaders;
   }
 
   /** The random generator for the scenario's own decisions. */

@@ -54,6 +54,9 @@ public final class Swarm {
     return new Scenario(swarm.id(), swarm.title(), world -> {
       world.recordLimits().mix();
       world.finalChecks().turnOn();
+      if (world.seed() % 3 == 0) { // The other runs keep their quiet phases.
+        world.addBackgroundReaders();
+      }
       swarm.play().accept(world);
       NoLeftovers.expect(world); // First, because the checks start nodes and cause snapshots.
       world.finalChecks().run();
