@@ -41,11 +41,11 @@ final class FollowerCommit {
     Offers offers = leader.offers();
     List<Effect> sends = new ArrayList<>();
     for (PeerId follower : leader.followers().keySet()) {
-      List<RaftMessage.Receipt> receipts = offers.receiptsFor(follower, index);
-      boolean waits = !receipts.isEmpty() || CommitNotices.areWantedBy(state, follower, nowNanos);
+      List<RaftMessage.ProposalIndex> proposals = offers.proposalsOf(follower, index);
+      boolean waits = !proposals.isEmpty() || CommitNotices.areWantedBy(state, follower, nowNanos);
       if (waits && mayOffer(state, follower, index, nowNanos)) {
         offers = offers.withOffered(follower, index);
-        sends.add(new Effect.Send(follower, new RaftMessage.Offer(state.currentTerm(), state.self(), index, receipts)));
+        sends.add(new Effect.Send(follower, new RaftMessage.Offer(state.currentTerm(), state.self(), index, proposals)));
       }
     }
     return new Step(state.withRole(leader.withOffers(offers.withoutUntoldUpTo(index))), sends);

@@ -86,7 +86,7 @@ public sealed interface Input {
     }
   }
 
-  /** The request of a node whose own replica may answer it. That replica gets the ids back in a {@link RaftMessage.Receipt}. */
+  /** The request of a node whose own replica may answer it. That replica gets the ids back in a {@link RaftMessage.ProposalIndex}. */
   record Origin(String node, long runId, long requestId) {}
 
   /** How the leader makes sure that a read misses no acknowledged write. */

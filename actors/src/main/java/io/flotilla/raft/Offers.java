@@ -39,14 +39,14 @@ public record Offers(long highestIndex, SortedMap<PeerId, Long> indexes, List<Un
     return indexes.getOrDefault(follower, 0L) >= index;
   }
 
-  List<RaftMessage.Receipt> receiptsFor(PeerId follower, long lastIndex) {
-    List<RaftMessage.Receipt> receipts = new ArrayList<>();
+  List<RaftMessage.ProposalIndex> proposalsOf(PeerId follower, long lastIndex) {
+    List<RaftMessage.ProposalIndex> proposals = new ArrayList<>();
     for (Untold proposal : untold) {
       if (proposal.index <= lastIndex && proposal.origin.node().equals(follower.node())) {
-        receipts.add(new RaftMessage.Receipt(proposal.origin.runId(), proposal.origin.requestId(), proposal.index));
+        proposals.add(new RaftMessage.ProposalIndex(proposal.origin.runId(), proposal.origin.requestId(), proposal.index));
       }
     }
-    return receipts;
+    return proposals;
   }
 
   Offers withUntold(List<Untold> proposals) {

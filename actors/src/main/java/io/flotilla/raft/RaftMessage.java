@@ -139,16 +139,16 @@ public sealed interface RaftMessage {
   /**
    * The leader's log is on its disk up to {@code durableIndex}, and that entry has this term. The leader and the receiver are a quorum.
    *
-   * @param receipts for the proposals of the receiver's node
+   * @param proposals those of the receiver's node
    */
   @Since(5)
-  record Offer(long term, PeerId leaderId, long durableIndex, List<Receipt> receipts) implements RaftMessage {
+  record Offer(long term, PeerId leaderId, long durableIndex, List<ProposalIndex> proposals) implements RaftMessage {
     public Offer {
-      receipts = List.copyOf(receipts);
+      proposals = List.copyOf(proposals);
     }
   }
 
   /** The leader has appended this request's command at {@code index}, in the term of the offer. */
   @Since(5)
-  record Receipt(long runId, long requestId, long index) {}
+  record ProposalIndex(long runId, long requestId, long index) {}
 }

@@ -52,7 +52,7 @@ class FollowerCommitTest {
 
     assertThat(offersIn(first)).isEmpty();
     assertThat(offersIn(synced))
-        .containsExactly(new Effect.Send(N2, new RaftMessage.Offer(2, SELF, 3, List.of(new RaftMessage.Receipt(8, 9, 3)))));
+        .containsExactly(new Effect.Send(N2, new RaftMessage.Offer(2, SELF, 3, List.of(new RaftMessage.ProposalIndex(8, 9, 3)))));
   }
 
   @Test

@@ -35,10 +35,10 @@ final class EarlyAnswers {
     if (router.isEmpty() || byIndex.size() >= MAX_EXPECTED) {
       return;
     }
-    for (RaftMessage.Receipt receipt : offer.receipts()) {
-      if (receipt.runId() == router.get().runId) {
-        long replyId = Request.AnswerEarly.flip(receipt.requestId());
-        byIndex.put(receipt.index(), new Expected(offer.term(), new WaitingProposal(receipt.index(), replyId, router.get().replyTo)));
+    for (RaftMessage.ProposalIndex proposal : offer.proposals()) {
+      if (proposal.runId() == router.get().runId) {
+        long replyId = Request.AnswerEarly.flip(proposal.requestId());
+        byIndex.put(proposal.index(), new Expected(offer.term(), new WaitingProposal(proposal.index(), replyId, router.get().replyTo)));
       }
     }
   }

@@ -183,16 +183,16 @@ public final class RaftKryo implements KryoModule {
           number(out, it.term());
           peer(out, it.leaderId());
           number(out, it.durableIndex());
-          objects(k, out, it.receipts());
+          objects(k, out, it.proposals());
         },
         (k, in) -> new RaftMessage.Offer(number(in), peer(in), number(in), objects(k, in)));
-    add(kryo, 209, RaftMessage.Receipt.class,
+    add(kryo, 209, RaftMessage.ProposalIndex.class,
         (_, out, it) -> {
           out.writeLong(it.runId());
           number(out, it.requestId());
           number(out, it.index());
         },
-        (_, in) -> new RaftMessage.Receipt(in.readLong(), number(in), number(in)));
+        (_, in) -> new RaftMessage.ProposalIndex(in.readLong(), number(in), number(in)));
     add(kryo, 217, Request.ProposeFrom.class,
         (k, out, it) -> {
           k.writeObject(out, it.propose());

@@ -57,7 +57,7 @@ final class Examples {
         new RaftMessage.TimeoutNow(3, N1),
         new RaftMessage.AskReadIndex(3, N2, 1L << 61),
         new RaftMessage.ReadIndex(3, N1, 1L << 61, 6, 5),
-        new RaftMessage.Offer(3, N1, 8, List.of(new RaftMessage.Receipt(-1L << 61, 4, 7))),
+        new RaftMessage.Offer(3, N1, 8, List.of(new RaftMessage.ProposalIndex(-1L << 61, 4, 7))),
         new RaftMessage.AskCommitNotices(3, N2),
         new RaftMessage.CommitNotice(3, N1, 6));
   }
