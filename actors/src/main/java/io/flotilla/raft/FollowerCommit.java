@@ -17,7 +17,7 @@ final class FollowerCommit {
 
   /** A write of this replica is durable. */
   static Step onPersisted(RaftState state, long nowNanos) {
-    return state.role() instanceof Role.Leader leader ? makeOffers(state, leader, nowNanos) : maybeCommit(state);
+    return state.role() instanceof Role.Leader leader ? makeOffers(state, leader, nowNanos) : commitSynced(state);
   }
 
   // The leader
@@ -59,7 +59,7 @@ final class FollowerCommit {
     }
     boolean isOfOwnTerm = index >= leader.termStartIndex(); // §5.4.2: only entries of the current term commit by counting
     boolean areQuorum = state.hasQuorum(peer -> peer.equals(state.self()) || peer.equals(follower));
-    return isOfOwnTerm && areQuorum && hasPlainMajorities(state, leader) && keepsUp(leader.followers().get(follower));
+    return isOfOwnTerm && areQuorum && hasPlainMajorities(state, leader) && keepsUp(state, follower);
   }
 
   /** A follower cannot follow the leader's count during a membership change or a recovery, or with a witness. */
@@ -68,25 +68,39 @@ final class FollowerCommit {
     return !isChanging && state.lostNodes().isEmpty() && !leader.hasWitness();
   }
 
-  /** A follower that has lost its log holds nothing. It may have forgotten a vote too, so it must not count itself. */
-  private static boolean keepsUp(Progress progress) {
-    return progress.mode() instanceof Progress.Mode.Replicating && progress.heldIndex() > 0;
+  /**
+   * A follower that has lost its log holds nothing. It may have forgotten a vote too, so it must not count itself. An offer to a
+   * follower with a slow disk would only delay reads.
+   */
+  private static boolean keepsUp(RaftState state, PeerId follower) {
+    Progress progress = Replication.leader(state).followers().get(follower);
+    boolean isSlow = state.liveness().slowNanos().getOrDefault(follower, Long.MIN_VALUE) >= progress.lastHeardNanos();
+    return progress.mode() instanceof Progress.Mode.Replicating && progress.heldIndex() > 0 && !isSlow;
   }
 
   // The follower
 
   /** The leader of the current term has offered this index. The entries may not have arrived yet. */
   static Step onOffer(RaftState state, long index) {
-    return maybeCommit(state.withOffer(state.offer().raisedTo(state.currentTerm(), index)));
+    return commitSynced(state.withOffer(state.offer().raisedTo(state.currentTerm(), index)));
+  }
+
+  /** The leader has committed with the other follower. No notice follows an offer, so a slow disk would otherwise delay this node. */
+  static Step onLeaderCommit(RaftState state, long leaderCommit) {
+    return maybeCommit(state, Math.min(leaderCommit, state.log().lastIndex()));
+  }
+
+  private static Step commitSynced(RaftState state) {
+    return maybeCommit(state, state.writes().durableIndex());
   }
 
   /**
-   * Commits what both disks hold. This log equals the leader's up to any entry of the leader's term (§5.3). In a later term, this
-   * replica may have voted for a candidate that lacks the entry.
+   * Commits the offer as far as a second disk holds it. This log equals the leader's up to any entry of the leader's term (§5.3).
+   * In a later term, this replica may have voted for a candidate that lacks the entry.
    */
-  private static Step maybeCommit(RaftState state) {
+  private static Step maybeCommit(RaftState state, long heldIndex) {
     ReceivedOffer offer = state.offer();
-    long index = Math.min(offer.index(), state.writes().durableIndex());
+    long index = Math.min(offer.index(), heldIndex);
     if (index <= state.commitIndex() || offer.term() != state.currentTerm()) {
       return Step.to(state);
     }

@@ -74,6 +74,7 @@ final class Following {
     Step appended = news.isEmpty() ? Step.to(state) : append(state, news);
     long leaderCommit = Math.max(append.leaderCommit(), state.localReads().noticedIndex());
     return appended.then(next -> commit(next, Math.min(leaderCommit, provenIndex)))
+        .then(next -> FollowerCommit.onLeaderCommit(next, append.leaderCommit()))
         .then(next -> acknowledge(next, append, provenIndex));
   }
 

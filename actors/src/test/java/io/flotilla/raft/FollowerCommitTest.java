@@ -82,6 +82,19 @@ class FollowerCommitTest {
     assertThat(offersIn(persisted(propose(refused, "n2").next()))).isEmpty();
   }
 
+  @Test
+  void aFollowerWithASlowDiskGetsNoOffer() {
+    assertThat(offersIn(persisted(propose(accepted(leading, N2, 0, 0).next(), "n2").next()))).isEmpty();
+  }
+
+  /** The heartbeat starts at the last entry that this follower has acknowledged. */
+  @ParameterizedTest(name = "a heartbeat with the commit {0} commits {1}")
+  @CsvSource({"1, 1", "2, 2", "3, 2"})
+  void aHeartbeatCommitsAnOfferThatTheFollowerHasNotSyncedYet(long leaderCommit, long commitIndex) {
+    RaftState offered = receive(receive(follower(2, null, "1"), append(2, 1, 1, "2", 0)).next(), offer(2, 3)).next();
+    assertThat(receive(offered, append(2, 1, 1, "", leaderCommit)).next().commitIndex()).isEqualTo(commitIndex);
+  }
+
   @ParameterizedTest(name = "after {0} ms: {1}")
   @CsvSource({"999, false", "1000, true"})
   void aLeaseReadPausesTheOffers(long millis, boolean mayOffer) {

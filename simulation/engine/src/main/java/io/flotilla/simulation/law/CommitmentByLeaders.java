@@ -15,6 +15,7 @@ import java.util.Map;
  * and a commit notice count like leaderCommit, also for entries that arrive later.
  *
  * <p>The one exception is an offer of the follower's current term. It commits entries of that term that are on the follower's disk.
+ * It also lets leaderCommit count up to the offered entry.
  */
 public final class CommitmentByLeaders implements Law {
   private record Following(PeerId follower, long term) {}
@@ -40,7 +41,8 @@ public final class CommitmentByLeaders implements Law {
     }
     if (stepped.received().isPresent() && stepped.received().get() instanceof RaftMessage.AppendEntries append) {
       long leaderCommit = Math.max(append.leaderCommit(), noticedIndexes.getOrDefault(stepped.peer(), 0L));
-      long proven = Math.min(leaderCommit, append.prevLogIndex() + append.entries().size());
+      long offered = offeredIndexes.getOrDefault(new Following(stepped.peer(), append.term()), 0L);
+      long proven = Math.min(leaderCommit, Math.max(offered, append.prevLogIndex() + append.entries().size()));
       Law.require(after.commitIndex() <= proven, "Commitment by leaders: %s commits up to %d because of %s, which proves only up to %d",
           stepped.peer(), after.commitIndex(), append, proven);
     }
