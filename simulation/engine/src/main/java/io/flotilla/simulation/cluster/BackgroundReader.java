@@ -5,7 +5,7 @@ import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.machine.LevelProtocol;
-import io.flotilla.simulation.kv.KvCalls;
+import io.flotilla.simulation.world.LeaseReads;
 import io.flotilla.simulation.world.Node;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ record BackgroundReader(Node machine, int incarnation, NodeContext node, RandomG
   private void maybeRead() {
     List<String> groups = List.copyOf(node.directory().latest().members().keySet());
     if (!groups.isEmpty() && node.folderLevel() >= Request.IndexedRead.LEVEL) {
-      Kind kind = KvCalls.isTimeForLeaseReads(machine.world()) ? Kind.LEASE_QUERY : Kind.QUERY;
+      Kind kind = LeaseReads.areDue(machine.world()) ? Kind.LEASE_QUERY : Kind.QUERY;
       String group = groups.get(random.nextInt(groups.size()));
       var _ = node.groups().send(new GroupRequest(group, kind, LevelProtocol.query(), LIMIT, false));
     }

@@ -6,9 +6,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.world.Node;
-import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -63,10 +61,5 @@ public final class KvCalls {
     CompletableFuture<Outcome> crashed = new CompletableFuture<>();
     node.onCrash(() -> crashed.complete(new Outcome.Unknown()));
     return node.world().kernel().await(call.get().thenApply(KvCalls::outcome).applyToEither(crashed, first -> first));
-  }
-
-  /** A leader makes no offers for a second after a lease read. So a swarm that needs both sends lease reads only in short bursts. */
-  public static boolean isTimeForLeaseReads(World world) {
-    return Duration.ofNanos(world.nowNanos()).toMillis() % 3_000 >= 2_700;
   }
 }

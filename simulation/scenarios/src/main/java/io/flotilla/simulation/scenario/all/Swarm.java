@@ -3,7 +3,6 @@ package io.flotilla.simulation.scenario.all;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.Simulation;
-import io.flotilla.simulation.kv.KvCalls;
 import io.flotilla.simulation.kv.KvSimulation;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
@@ -25,6 +24,7 @@ import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
 import io.flotilla.simulation.scenario.transaction.TransactionSwarm;
 import io.flotilla.simulation.scenario.zookeeper.ZooKeeperScenarios;
+import io.flotilla.simulation.world.LeaseReads;
 import io.flotilla.simulation.world.NoLeftovers;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -255,7 +255,7 @@ public final class Swarm {
         case 2, 3, 4 -> client.append(key, value());
         case 5 -> client.call(key, new Call.Cas(lastVersion, value()));
         case 6 -> random.nextInt(4) == 0 ? client.call(key, new Call.Delete()) : client.put(key, value());
-        case 7 -> gateways.isEmpty() || KvCalls.isTimeForLeaseReads(store.group().world()) ? client.leaseGet(key) : client.get(key);
+        case 7 -> gateways.isEmpty() || LeaseReads.areDue(store.group().world()) ? client.leaseGet(key) : client.get(key);
         default -> client.get(key);
       };
     }

@@ -28,6 +28,7 @@ import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.world.LeaseReads;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -509,7 +510,7 @@ public final class ShardStory {
       int incarnation = node.incarnation();
       long invoked = ++moment;
       KvRequest get = new KvRequest.Get(Key.of(key),
-          KvCalls.isTimeForLeaseReads(world) ? KvRequest.Consistency.LEASE : KvRequest.Consistency.LINEARIZABLE);
+          LeaseReads.areDue(world) ? KvRequest.Consistency.LEASE : KvRequest.Consistency.LINEARIZABLE);
       CompletableFuture<KvReply> reply = cluster.client(node.id()).execute(get).toCompletableFuture();
       while (!reply.isDone() && node.isUp() && node.incarnation() == incarnation) {
         advance(2);
