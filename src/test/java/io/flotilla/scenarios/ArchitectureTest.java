@@ -37,7 +37,7 @@ class ArchitectureTest {
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
       .layer("convert").definedBy("io.flotilla.convert..")
-      .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
+      .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..", "io.flotilla.traffic..")
       .layer("node").definedBy("io.flotilla.node..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..")
       .layer("embedded").definedBy("io.flotilla.embedded..")

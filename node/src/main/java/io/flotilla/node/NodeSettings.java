@@ -21,6 +21,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.traffic.RequestMonitor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,6 +114,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     List<Contact> all = new ArrayList<>(initial);
     all.addAll(NodeList.read(config, CONTACTS));
     var _ = RemotingLimits.from(config);
+    var _ = RequestMonitor.thresholdOf(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
     KvSettings kv = KvSettings.from(config);

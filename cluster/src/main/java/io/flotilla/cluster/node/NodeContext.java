@@ -18,6 +18,7 @@ import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
+import io.flotilla.traffic.RequestMonitor;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -42,6 +43,7 @@ public final class NodeContext {
   private final ClientAdmission admission = new ClientAdmission();
   private final ReplicaChecks checks = new ReplicaChecks();
   private final Optional<SpaceReclaimer> reclaimer;
+  private final RequestMonitor requests;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
       FolderLevel folder, ServiceList services, Watchdog watchdog, NodeBudget budget) {
@@ -54,6 +56,7 @@ public final class NodeContext {
     this.services = services;
     this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas));
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
+    this.requests = new RequestMonitor(RequestMonitor.thresholdOf(system().settings().config()), clock()::nanos);
   }
 
   public Contact self() {
@@ -87,6 +90,11 @@ public final class NodeContext {
 
   public ClientAdmission admission() {
     return admission;
+  }
+
+  /** The ports report their requests here. */
+  public RequestMonitor requests() {
+    return requests;
   }
 
   /** What all services of this node bring to backups. */

@@ -1,0 +1,31 @@
+package io.flotilla.traffic;
+
+/** Shortens the names that clients choose. */
+final class Names {
+  static final int MAX_LENGTH = 64;
+
+  private Names() {}
+
+  /**
+   * The end of the key's next segment, after its {@code /} or {@code :}. A separator at {@code from} does not count, so
+   * the first segment of {@code /app/a} is {@code /app/}.
+   */
+  static int endOfSegment(String key, int from) {
+    int limit = Math.min(key.length(), MAX_LENGTH);
+    for (int at = from + 1; at < limit; at++) {
+      char next = key.charAt(at);
+      if (next == '/' || next == ':') {
+        return at + 1;
+      }
+    }
+    return key.length();
+  }
+
+  /** Ends a longer text with three dots, and splits no surrogate pair. */
+  static String cut(String text, int maxLength) {
+    if (text.length() <= maxLength) {
+      return text;
+    }
+    return text.substring(0, Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength) + "...";
+  }
+}

@@ -1,0 +1,9 @@
+package io.flotilla.traffic;
+
+/** Receives the requests of a port. It is called on any thread, and does not block. */
+@FunctionalInterface
+public interface RequestListener {
+  RequestListener NONE = _ -> { };
+
+  void onServed(ServedRequest request);
+}

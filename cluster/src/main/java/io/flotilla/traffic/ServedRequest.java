@@ -1,0 +1,25 @@
+package io.flotilla.traffic;
+
+/**
+ * What a port reports of a request. No component may contain a value, a token or a password.
+ *
+ * @param operation in the protocol's words, such as {@code Put} or {@code setData}
+ * @param key the key, prefix or path, or the first of several. Empty if there is none
+ * @param user empty if the client has not authenticated
+ * @param status in the protocol's words, such as {@code 504} or {@code DEADLINE_EXCEEDED}
+ */
+public record ServedRequest(ClientPort port, Kind kind, String operation, String key, String user, ClientAddress address,
+    long requestBytes, long responseBytes, String status, long durationNanos) {
+  /** Keys are cut after this many characters, so a port need not decode more than one further character. */
+  public static final int MAX_KEY_LENGTH = 200;
+
+  /** How a report counts. */
+  public enum Kind {
+    /** A request that has ended, also by a failure or because its client has left. */
+    TIMED,
+    /** A request that waits on purpose, such as a watch or a lock. It is never slow. */
+    WAITING,
+    /** Bytes of an open stream, such as a watch's events. They do not count as a request. */
+    STREAMED
+  }
+}
