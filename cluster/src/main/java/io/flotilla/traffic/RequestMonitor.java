@@ -53,11 +53,14 @@ public final class RequestMonitor implements RequestListener {
     }
   }
 
-  /** Takes a sample of how long a disk operation and a task of an event loop have been waiting. */
-  public void onDelays(long diskNanos, long loopNanos) {
-    long nowNanos = uptimeNanos.getAsLong();
-    disk.onSample(diskNanos, nowNanos);
-    loops.onSample(loopNanos, nowNanos);
+  /** An operation of a disk has taken this long, and may still be in progress. */
+  public void onDiskDelay(long nanos) {
+    disk.onSample(nanos, uptimeNanos.getAsLong());
+  }
+
+  /** A task has been waiting this long for its event loop. */
+  public void onLoopLag(long nanos) {
+    loops.onSample(nanos, uptimeNanos.getAsLong());
   }
 
   /** Includes the requests that the rate limit has kept out of the log. */

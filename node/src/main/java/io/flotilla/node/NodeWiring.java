@@ -42,6 +42,7 @@ import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.metrics.ReachabilityGauge;
+import io.flotilla.metrics.SlowRequestMetrics;
 import io.flotilla.metrics.WriteMetrics;
 import io.flotilla.node.link.LinkSettings;
 import io.flotilla.node.link.NodeLinks;
@@ -84,12 +85,12 @@ final class NodeWiring {
     // After a signal, the JVM ends as soon as the actor system has stopped.
     system.classicSystem().registerOnTermination((Runnable) ProcessLog::flush);
     ProcessLog.bindTo(metrics);
-    watchLoops();
     Optional<NodeLinks> links = settings.links().map(on -> openLinks(settings.self(), on));
     core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft(), links), settings.core());
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
     onStop(CoordinatedShutdown.PhaseServiceStop(), "stop-services", core::stop);
     NodeContext node = core.context();
+    watchDelays(node);
     links.ifPresent(on -> announce(on, node));
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime);
 
@@ -108,6 +109,7 @@ final class NodeWiring {
     SpaceReclaimer.of(node).orElseThrow().start();
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
+    SlowRequestMetrics.bindTo(metrics, node.requests());
     WriteMetrics.bindTo(metrics, core.routerRun());
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
@@ -118,10 +120,15 @@ final class NodeWiring {
     SilentStop.register(system);
   }
 
-  private void watchLoops() {
+  private void watchDelays(NodeContext node) {
     Timer lag = Timer.builder("flotilla.loop.lag")
         .description("Samples of the time for which an actor has waited for its event loop").register(metrics);
-    LoopWatch.start(system, nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
+    LoopWatch.start(system, nanos -> {
+      lag.record(nanos, TimeUnit.NANOSECONDS);
+      node.requests().onLoopLag(nanos);
+      node.requests().onDiskDelay(NodeHealth.watchdogOf(node).diskWaitNanos()); // A hung disk reports no sync.
+    });
+    RocksPersistence.get(system).reportSyncsTo(node.requests()::onDiskDelay);
   }
 
   private void reportHealth(NodeContext node) {

@@ -63,6 +63,17 @@ public final class Watchdog {
     return parts.stream().filter(part -> part.health() == Health.STALLED).toList();
   }
 
+  /** The time for which the oldest unfinished operation of a disk has waited at least. */
+  public long diskWaitNanos() {
+    long oldestNanos = 0;
+    for (WatchedPart part : parts) {
+      if (part.kind() != WatchedPart.Kind.STATE_MACHINE) {
+        oldestNanos = Math.max(oldestNanos, part.oldestAge(runningNanos));
+      }
+    }
+    return Math.max(0, oldestNanos - tickNanos); // The operation may have begun just before a tick.
+  }
+
   Duration tickInterval() {
     return Duration.ofNanos(tickNanos);
   }

@@ -148,7 +148,7 @@ public final class WatchedPart {
     }
   }
 
-  private long oldestAge(long nowNanos) {
+  long oldestAge(long nowNanos) {
     long oldest = 0;
     for (Operation operation : unfinished) {
       oldest = Math.max(oldest, nowNanos - operation.sinceNanos);

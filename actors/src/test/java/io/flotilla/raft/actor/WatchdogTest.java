@@ -46,6 +46,18 @@ class WatchdogTest {
   }
 
   @Test
+  void theWaitForADiskIsNeverOverstatedAndIgnoresStateMachines() {
+    try (var _ = watchdog.watchMachineOf("g1").begin()) {
+      assertThat(healthAfter(900)).isEqualTo(Health.PROMPT);
+      assertThat(watchdog.diskWaitNanos()).isZero();
+    }
+    try (var _ = watchdog.watch(WatchedPart.Kind.FILES, "the files' disk").begin()) {
+      assertThat(healthAfter(900)).isEqualTo(Health.PROMPT);
+      assertThat(Duration.ofNanos(watchdog.diskWaitNanos()).toMillis()).isBetween(700L, 900L);
+    }
+  }
+
+  @Test
   void aLongOperationThatProgressesIsPrompt() {
     try (WatchedPart.Operation batch = disk.begin()) {
       for (int step = 0; step < 10; step++) {
