@@ -1,5 +1,6 @@
 package io.flotilla.traffic;
 
+import io.flotilla.codec.Since;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param name raw text from a client, which a reader must escape. Empty for a total, and for the anonymous user
  * @param bytes of requests and responses
  */
+@Since(5)
 public record Usage(ClientPort port, Dimension dimension, String name, long requests, long bytes) {
   /** What the name stands for. */
   public enum Dimension { TOTAL, USER, ADDRESS, CONNECTION, PREFIX }

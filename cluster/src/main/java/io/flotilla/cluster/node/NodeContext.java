@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.QuarantineMarks;
@@ -176,6 +177,11 @@ public final class NodeContext {
   /** The same for an actor that uses the disk or computes for long. */
   public <T> ActorRef<T> spawnBlocking(Behavior<T> behavior, String name) {
     return platform.spawn(behavior, name, DispatcherSelector.blocking());
+  }
+
+  /** The same for an actor that computes for long, and must continue while the disk hangs. */
+  public <T> ActorRef<T> spawnSlow(Behavior<T> behavior, String name) {
+    return platform.spawn(behavior, name, SlowDispatcher.SELECTOR);
   }
 
   /** The same for an actor that each request passes. It shares its threads with Raft, so its work must be brief. */

@@ -14,6 +14,7 @@ import io.flotilla.cluster.machines.VersionRaiser;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.top.TopProtocol;
 import io.flotilla.cluster.upgrade.NodeVersion;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.persistence.kryo.RecordModule;
@@ -28,6 +29,7 @@ public final class ClusterKryo extends RecordModule {
         Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class, HealthProtocol.GetConditions.class,
         HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class,
         GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class,
-        VersionRaiser.GetCodeVersion.class, VersionRaiser.CodeVersion.class);
+        VersionRaiser.GetCodeVersion.class, VersionRaiser.CodeVersion.class,
+        TopProtocol.GetBusiest.class, TopProtocol.Busiest.class);
   }
 }

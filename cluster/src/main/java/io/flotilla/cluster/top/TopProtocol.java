@@ -1,0 +1,37 @@
+package io.flotilla.cluster.top;
+
+import io.flotilla.codec.Since;
+import io.flotilla.text.Printable;
+import io.flotilla.traffic.RequestMonitor;
+import io.flotilla.traffic.Usage;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The question for a node's busiest clients and keys. */
+public sealed interface TopProtocol {
+  /** The name of the answering actor under the user guardian. */
+  String NAME = "top";
+  int LEVEL = 5;
+  /** The rows of each dimension in an answer. This keeps it below 200 KB. */
+  int MAX_ROWS = 100;
+
+  @Since(LEVEL)
+  record GetBusiest(Ranking ranking, ActorRef<Busiest> replyTo) implements TopProtocol {}
+
+  /** The names are escaped, because a key that is not UTF-8 would survive neither this message nor JSON. */
+  @Since(LEVEL)
+  record Busiest(Duration window, List<Usage> rows) implements TopProtocol {
+    public Busiest {
+      rows = List.copyOf(rows);
+    }
+
+    static Busiest of(RequestMonitor.Report report, Ranking ranking) {
+      return new Busiest(report.window(), ranking.select(report.rows(), MAX_ROWS).stream().map(Busiest::escaped).toList());
+    }
+
+    private static Usage escaped(Usage row) {
+      return new Usage(row.port(), row.dimension(), Printable.line(row.name()), row.requests(), row.bytes());
+    }
+  }
+}
