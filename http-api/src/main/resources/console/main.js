@@ -21,6 +21,7 @@ import { isAdmin, mayOperate, mayReadFiles, mayReadKeys, mayReadTables, mayRunJo
 import { shards } from './shards.js';
 import { tables } from './tables.js';
 import { theatre } from './theatre.js';
+import { busiest } from './top.js';
 import { empty, notice, problem } from './widgets.js';
 import { zookeeper } from './zookeeper.js';
 
@@ -28,6 +29,7 @@ const POLL_MILLIS = 2000;
 const LATE_MILLIS = 4000;
 const SCREENS = [
   { name: 'overview', title: 'Overview', open: overview, isFor: () => true },
+  { name: 'top', title: 'Top', open: busiest, isFor: isAdmin },
   { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
   { name: 'registers', title: 'Registers', open: registers, isFor: mayReadKeys },
   { name: 'tables', title: 'Tables', open: tables, isFor: mayReadTables },

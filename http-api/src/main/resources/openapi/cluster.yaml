@@ -154,6 +154,34 @@ paths:
               schema: {$ref: '#/components/schemas/LinkSurvey'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/top:
+    get:
+      operationId: getTop
+      tags: [cluster]
+      summary: Show the busiest clients and key prefixes of the last minute
+      description: Adds up all nodes, and needs no leader. With over 100 names in a list, its counts can be too low.
+      security: [token: [admin]]
+      parameters:
+        - name: by
+          in: query
+          description: What the lists are ordered by.
+          schema: {type: string, enum: [requests, bytes], default: requests}
+        - name: port
+          in: query
+          description: Only the requests of this port.
+          schema: {type: string, enum: [rest, etcd, zookeeper, s3]}
+        - name: limit
+          in: query
+          description: The maximum number of users, of addresses, of connections and of prefixes.
+          schema: {type: integer, minimum: 1, maximum: 100, default: 10}
+      responses:
+        '200':
+          description: In each list, the busiest is first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Top'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/groups:
     get:
       operationId: listGroups
@@ -891,6 +919,65 @@ components:
       properties:
         id: {type: string}
         reclaimed: {type: boolean}
+    Top:
+      type: object
+      required: [nodes, silentNodes, unaskedNodes, ports, users, addresses, connections, prefixes]
+      properties:
+        nodes:
+          type: array
+          description: The nodes that are counted.
+          items: {$ref: '#/components/schemas/TopNode'}
+        silentNodes:
+          type: array
+          description: The nodes that have not responded within two seconds.
+          items: {type: string}
+        unaskedNodes:
+          type: array
+          description: Below level 5, all nodes except the responding one.
+          items: {type: string}
+        ports:
+          type: array
+          description: The exact total of each port with traffic.
+          items: {$ref: '#/components/schemas/TopPort'}
+        users:
+          type: array
+          description: The name is empty for clients without a credential.
+          items: {$ref: '#/components/schemas/TopRow'}
+        addresses:
+          type: array
+          description: By the client's IP address.
+          items: {$ref: '#/components/schemas/TopRow'}
+        connections:
+          type: array
+          description: By the client's IP address and TCP port.
+          items: {$ref: '#/components/schemas/TopRow'}
+        prefixes:
+          type: array
+          description: A key counts for its first segment, and for its first two. A slash or a colon ends a segment.
+          items: {$ref: '#/components/schemas/TopRow'}
+    TopNode:
+      type: object
+      required: [id, windowMillis]
+      properties:
+        id: {type: string}
+        windowMillis: {type: integer, format: int64, description: 'The time that is counted: 50 to 60 seconds, or less after a start.'}
+    TopPort:
+      type: object
+      required: [port, requests, bytes]
+      properties:
+        port: {type: string}
+        requests: {type: integer, format: int64}
+        bytes: {type: integer, format: int64, description: Of requests and responses.}
+    TopRow:
+      type: object
+      required: [name, port, requests, bytes]
+      properties:
+        name:
+          type: string
+          description: Cut after 64 characters. Control characters, and bytes that are not UTF-8, are escaped with a backslash.
+        port: {type: string}
+        requests: {type: integer, format: int64}
+        bytes: {type: integer, format: int64, description: Of requests and responses.}
     LinkSurvey:
       type: object
       required: [pairs]

@@ -9,6 +9,7 @@ import io.flotilla.cli.admin.NodesCommand;
 import io.flotilla.cli.admin.RecoverCommand;
 import io.flotilla.cli.admin.RestoredCommand;
 import io.flotilla.cli.admin.ShardsCommand;
+import io.flotilla.cli.admin.TopCommand;
 import io.flotilla.cli.admin.TransactionsCommand;
 import io.flotilla.cli.admin.UpgradeCommand;
 import io.flotilla.cli.backup.BackupCommand;
@@ -51,8 +52,8 @@ import picocli.CommandLine.ScopeType;
     description = "A strongly consistent, replicated data platform.",
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
-  private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class,
-      UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
+  private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class,
+      NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
       BackupCommand.class, RestoredCommand.class, RecoverCommand.class, CheckReplicasCommand.class, ZkCommand.class,
       EtcdCommands.class, TablesCommand.class,

@@ -38,6 +38,7 @@ import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
 import io.flotilla.http.cluster.SpaceRoutes;
+import io.flotilla.http.cluster.TopRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.etcd.EtcdImportRoutes;
 import io.flotilla.http.etcd.EtcdRoutes;
@@ -189,6 +190,7 @@ final class TestServer implements AutoCloseable {
         new ContentRoutes(Optional.empty()).routes(),
         new VersionRoutes(Optional.empty()).routes(),
         new UploadRoutes(Optional.empty(), http).routes(),
+        TopRoutes.routes(TopRoutesTest::echo),
         LinkRoutes.routes(() -> CompletableFuture.completedFuture(
             new LinkSurvey(List.of(new LinkSurvey.Pair("n1", "n2", LinkSurvey.LINK))))),
         HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),

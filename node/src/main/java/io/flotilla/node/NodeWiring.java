@@ -18,6 +18,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.SpaceReclaimer;
+import io.flotilla.cluster.top.TopSurvey;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
@@ -31,6 +32,7 @@ import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
 import io.flotilla.http.cluster.SpaceRoutes;
+import io.flotilla.http.cluster.TopRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
@@ -102,6 +104,7 @@ final class NodeWiring {
     reportHealth(node);
     add(new ServiceFrontend.Started(List.of(new CheckService(node, settings.config(), BuildInfo.version())), checkRoutes(node),
         new CheckGauges(metrics, new RecentChecks(node))));
+    TopSurvey.serve(node);
     Chronicler.start(core, BuildInfo.version());
     core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
@@ -202,6 +205,7 @@ final class NodeWiring {
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
+        TopRoutes.routes((ranking, limit) -> TopSurvey.gather(core.context(), ranking, limit)),
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),

@@ -67,6 +67,11 @@ public final class AdminRequests {
     return endpoints.open(ANSWER_LIMIT).sendToNewer(request);
   }
 
+  /** The same for a read that a node answers soon. After {@code --timeout}, the next node is tried. */
+  public Endpoints.Answer readFromNewer(String target) throws IOException {
+    return endpoints.open().sendToNewer(Request.get(target));
+  }
+
   /** Sends a request whose refusal may be no failure. */
   public Endpoints.Answer ask(Request request) throws IOException {
     return endpoints.open(ANSWER_LIMIT).send(request);
