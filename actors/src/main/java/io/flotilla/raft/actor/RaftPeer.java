@@ -356,7 +356,8 @@ public final class RaftPeer {
           replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty(), 0));
       case Reclamation.Reclaim request -> request.replyTo().tell(Reclamation.Status.NOT_RUNNING);
       case PeerMessage _, DeclareLost _, TimerFired _, ReplicaMonitor.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
-          StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
+          StateMachineActor.Report _, SnapshotTransfers.Event _ ->
+          log.debug("{} is {} and drops {}", replica, status, command.getClass().getSimpleName());
     }
   }
 

@@ -104,7 +104,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case WorkerProtocol deposed when deposed.epoch() < epoch -> context.getLog().debug("ignored {} from a deposed coordinator", deposed);
+      case WorkerProtocol deposed when deposed.epoch() < epoch ->
+          context.getLog().debug("ignored {} from a deposed coordinator", deposed.getClass().getSimpleName());
       case WorkerProtocol.Announce announce -> onAnnounce(announce);
       case WorkerProtocol.Start(_, var work) -> onStart(work);
       case WorkerProtocol.Cancel(_, var attempt) -> onCancel(attempt);
