@@ -26,12 +26,22 @@ record LogSettings(Format format, Optional<Threshold> level) {
 
   /** Reads the operator's keys, which need not be resolved. */
   static LogSettings from(Config operator) {
+    checkJvmOption(LEVEL);
+    checkJvmOption("pekko.log.level");
     Config resolved = operator.withFallback(ConfigFactory.defaultReference())
         .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
     SettingsReader reader = SettingsReader.of(resolved);
     boolean hasLevel = !resolved.getValue(LEVEL).origin().equals(ConfigFactory.defaultReference().getValue(LEVEL).origin());
     return new LogSettings(reader.choice(FORMAT, Format.class),
         hasLevel ? Optional.of(reader.choice(LEVEL, Threshold.class)) : Optional.empty());
+  }
+
+  /** Refuses an unknown level in a system property of {@code logback.xml}. Logback would silently take it for DEBUG. */
+  private static void checkJvmOption(String property) {
+    String given = System.getProperty(property);
+    if (given != null && Level.toLevel(given, null) == null) {
+      throw new IllegalArgumentException("JVM option -D%s=%s: must be debug, info, warn or error".formatted(property, given));
+    }
   }
 
   /** Whether these resolved keys ask for JSON. Never fails, so that a failure can be reported in the right format. */
