@@ -550,6 +550,48 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/log-levels:
+    get:
+      operationId: getLogLevels
+      tags: [nodes]
+      summary: Show this node's log levels
+      security: [token: [admin]]
+      responses:
+        '200': {$ref: '#/components/responses/LogLevelsInForce'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: resetLogLevels
+      tags: [nodes]
+      summary: End all changes of this node's log levels
+      security: [token: [admin]]
+      responses:
+        '200': {$ref: '#/components/responses/LogLevelsInForce'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/log-levels/{logger}:
+    parameters:
+      - name: logger
+        in: path
+        required: true
+        description: A name from the log, a package, or `all`.
+        schema: {type: string, examples: [io.flotilla.raft]}
+    put:
+      operationId: setLogLevel
+      tags: [nodes]
+      summary: Change a log level on this node for a limited time
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LogLevelRequest'}
+      responses:
+        '200': {$ref: '#/components/responses/LogLevelsInForce'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/reclaim:
     post:
       operationId: reclaimSpace
@@ -577,6 +619,11 @@ components:
       schema: {type: integer, format: int64, minimum: 0}
 
   responses:
+    LogLevelsInForce:
+      description: The levels in force. An embedded node answers 409 instead.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/LogLevels'}
     CheckRunning:
       description: The check is in progress. Follow it at `Location`.
       headers:
@@ -913,6 +960,28 @@ components:
       properties:
         id: {type: string}
         repaired: {type: boolean}
+    LogLevelRequest:
+      type: object
+      required: [level]
+      properties:
+        level: {type: string, description: '`debug`, `info`, `warn` or `error`.', examples: [debug]}
+        for: {$ref: '#/components/schemas/Duration', description: 1 s to 1 day. The default is 10 minutes.}
+    LogLevels:
+      type: object
+      required: [id, configured, changes]
+      properties:
+        id: {type: string}
+        configured: {type: string, description: The node's level without any change.}
+        changes:
+          type: array
+          items: {$ref: '#/components/schemas/LogLevelChange'}
+    LogLevelChange:
+      type: object
+      required: [logger, level, until]
+      properties:
+        logger: {type: string}
+        level: {type: string}
+        until: {type: string, format: date-time}
     ReclaimResult:
       type: object
       required: [id, reclaimed]

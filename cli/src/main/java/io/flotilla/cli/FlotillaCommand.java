@@ -4,6 +4,7 @@ import io.flotilla.cli.admin.AccessCommand;
 import io.flotilla.cli.admin.BalanceCommand;
 import io.flotilla.cli.admin.CheckReplicasCommand;
 import io.flotilla.cli.admin.GroupsCommand;
+import io.flotilla.cli.admin.LogLevelCommand;
 import io.flotilla.cli.admin.MovesCommand;
 import io.flotilla.cli.admin.NodesCommand;
 import io.flotilla.cli.admin.RecoverCommand;
@@ -56,7 +57,7 @@ final class FlotillaCommand {
       NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
       BackupCommand.class, RestoredCommand.class, RecoverCommand.class, CheckReplicasCommand.class, ZkCommand.class,
-      EtcdCommands.class, TablesCommand.class,
+      EtcdCommands.class, LogLevelCommand.class, TablesCommand.class,
       TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, SimulateCommand.class,
       CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");

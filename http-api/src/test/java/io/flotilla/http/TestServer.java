@@ -34,6 +34,7 @@ import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.HistoryRoutes;
 import io.flotilla.http.cluster.LinkRoutes;
+import io.flotilla.http.cluster.LogLevelRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -197,6 +198,7 @@ final class TestServer implements AutoCloseable {
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
         new SpaceRoutes("n1", () -> new AdminReply.Done().now()).routes(),
+        new LogLevelRoutes("n1", Optional.of(new FakeLogLevels()), http.bodies()).routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(system, directory, actors), http.bodies()).routes(),

@@ -28,6 +28,7 @@ import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.HistoryRoutes;
 import io.flotilla.http.cluster.LinkRoutes;
+import io.flotilla.http.cluster.LogLevelRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -209,6 +210,7 @@ final class NodeWiring {
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
+        new LogLevelRoutes(core.context().self().id(), ProcessLog.levels(system), http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),

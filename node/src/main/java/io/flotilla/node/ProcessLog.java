@@ -1,10 +1,13 @@
 package io.flotilla.node;
 
+import io.flotilla.http.cluster.LogLevels;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Sends all that a node's process logs or prints through one {@link LogQueue}. Otherwise a full pipe or a frozen disk
@@ -28,6 +31,11 @@ final class ProcessLog {
     System.setErr(QueuedStream.of(QUEUE, System.err));
     Thread.ofPlatform().name("flotilla-log").daemon().start(() -> QUEUE.writeAll(warn));
     Runtime.getRuntime().addShutdownHook(new Thread(ProcessLog::flush, "flotilla-log-flush"));
+  }
+
+  /** Empty for an embedded node, which may not even have Logback. */
+  static synchronized Optional<LogLevels> levels(ActorSystem<?> system) {
+    return isInstalled ? LogbackLevels.of(system.classicSystem()) : Optional.empty();
   }
 
   /** Waits for the queued lines before the process ends. Gives up if the log is blocked. */

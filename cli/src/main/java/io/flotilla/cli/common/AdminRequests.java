@@ -2,11 +2,13 @@ package io.flotilla.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +114,22 @@ public final class AdminRequests {
       }
       JsonNode result = Endpoints.ok(answer);
       print(result, textOf.apply(result));
+    }
+  }
+
+  /** Sends a request to each endpoint, and prints each answer. If a node fails, the others still get the request. */
+  public void sendToEach(Request request, Function<JsonNode, String> textOf) throws IOException {
+    Set<String> failures = new LinkedHashSet<>();
+    for (Endpoints node : endpoints.open().each()) {
+      try {
+        JsonNode result = Endpoints.ok(node.sendToNewer(request));
+        print(result, textOf.apply(result));
+      } catch (IOException | CommandFailedException failure) {
+        failures.add(failure.getMessage());
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw new CommandFailedException(String.join("; ", failures));
     }
   }
 

@@ -106,6 +106,13 @@ class FlotillaNodeTest {
   }
 
   @Test
+  void theLogLevelsBelongToTheApplication() throws Exception {
+    try (FlotillaNode node = Nodes.withCounter(config("http { enabled = on, port = %d }".formatted(Nodes.freePort())))) {
+      assertThat(Nodes.send(node, "PUT", "/v1/log-levels/all").body()).contains("409", "embedded in an application");
+    }
+  }
+
+  @Test
   void zooKeepersPortOpensAndClosesWithTheNode() throws IOException {
     int clientPort = Nodes.freePort();
     FlotillaNode node = Nodes.withCounter(config("zookeeper.port = " + clientPort));
