@@ -2,6 +2,7 @@ package io.flotilla.etcd.socket;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.flotilla.port.ClientFailures;
 import io.flotilla.port.Link;
 import io.flotilla.tls.CommonName;
 import io.netty.buffer.ByteBuf;
@@ -81,8 +82,11 @@ final class ProtocolChooser extends ByteToMessageDecoder {
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
       boolean isOfClient = failure instanceof IOException || failure instanceof DecoderException
           || failure instanceof Http2Exception;
-      LOG.atLevel(isOfClient ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.ERROR).setCause(failure)
-          .log("The connection of {} has failed", link.peer());
+      if (isOfClient) {
+        LOG.debug("The connection of {} has failed: {}", link.peer(), ClientFailures.describe(failure));
+      } else {
+        LOG.error("The connection of {} has failed", link.peer(), failure);
+      }
       link.closeNow();
     }
   }

@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.Background;
+import io.flotilla.port.ClientFailures;
 import io.flotilla.port.Link;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.Share;
@@ -293,7 +294,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
     if (failure instanceof DecoderException || failure instanceof IOException) {
-      LOG.debug("The connection from {} has failed: {}", channel.remoteAddress(), failure.toString());
+      LOG.debug("The connection from {} has failed: {}", channel.remoteAddress(), ClientFailures.describe(failure));
     } else {
       LOG.error("The connection from {} has failed", channel.remoteAddress(), failure);
     }
