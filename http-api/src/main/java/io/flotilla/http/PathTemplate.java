@@ -18,11 +18,14 @@ public final class PathTemplate {
   /** The position of the parameter with dots. */
   private final int rest;
   private final String text;
+  private final List<String> parameters;
 
   private PathTemplate(List<String> segments, int rest) {
     this.segments = segments;
     this.rest = rest;
     this.text = "/" + String.join("/", segments);
+    this.parameters = segments.stream().filter(PathTemplate::isParameter)
+        .map(segment -> segment.substring(1, segment.length() - 1)).toList();
   }
 
   /** Throws an {@link IllegalArgumentException} if the template is malformed. */
@@ -61,6 +64,11 @@ public final class PathTemplate {
 
   private static boolean isParameter(String segment) {
     return segment.startsWith("{");
+  }
+
+  /** The names of the parameters. */
+  List<String> parameters() {
+    return parameters;
   }
 
   /** The part of a matching path that the parameter stands for, still percent-encoded. */

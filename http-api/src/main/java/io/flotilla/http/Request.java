@@ -25,6 +25,8 @@ public interface Request {
 
   CallMemory memory();
 
+  RequestReport report();
+
   InetAddress clientAddress();
 
   /** Empty without TLS. The handshake has checked the client's certificate, if there is one. */

@@ -53,6 +53,15 @@ public record Route(String method, PathTemplate template, RequiredPermission req
     return new Route(method, template, required, handler, true, isProbe, epilogue);
   }
 
+  /** Its requests wait on purpose, so they are never logged as slow. */
+  public Route asWaiting() {
+    Handler waiting = call -> {
+      call.request().report().markWaiting();
+      return handler.handle(call);
+    };
+    return new Route(method, template, required, waiting, isLoad, isProbe, epilogue);
+  }
+
   public Route asProbe() {
     return new Route(method, template, required, handler, isLoad, true, epilogue);
   }

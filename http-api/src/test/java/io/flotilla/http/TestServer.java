@@ -72,6 +72,7 @@ import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.traffic.RequestListener;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -125,6 +126,7 @@ final class TestServer implements AutoCloseable {
   /** Has the tables. */
   final LocalGroup group = new LocalGroup();
   final KvClient groupClient;
+  volatile RequestListener requests = RequestListener.NONE;
   final List<Route> routes;
   final HttpServer.Binding binding;
   private final ActorTestKit testKit;
@@ -138,18 +140,18 @@ final class TestServer implements AutoCloseable {
     groupClient = KvClients.inNode(group, new ClusterDirectory(ClusterView.EMPTY), KvSettings.from(root),
         new ClientTime(testKit.system(), RaftClock.system()), new Random());
     HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers,
-        budgetNanos::get);
+        budgetNanos::get, request -> requests.onServed(request));
     routes = setup.routes();
     binding = HttpServer.start(testKit.system(), LOOPS, setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
     return HttpServer.start(system, LOOPS, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters(),
-        System::nanoTime)).toCompletableFuture().join();
+        System::nanoTime, RequestListener.NONE)).toCompletableFuture().join();
   }
 
   private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
-      LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock) {
+      LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock, RequestListener requests) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config);
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock);
@@ -209,7 +211,7 @@ final class TestServer implements AutoCloseable {
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
     return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins),
-        () -> cluster.identity, cluster.admission, metrics);
+        () -> cluster.identity, cluster.admission, metrics, requests);
   }
 
   int port() {

@@ -193,7 +193,7 @@ final class NodeWiring {
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
     return HttpServer.start(system, EventLoops.of(system), new HttpServer.Setup(http, routes, credentials, core::identity,
-        core.context().admission(), metrics));
+        core.context().admission(), metrics, core.context().requests()));
   }
 
   List<Route> routes() {

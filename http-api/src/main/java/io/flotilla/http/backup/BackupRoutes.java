@@ -45,7 +45,7 @@ public final class BackupRoutes {
   }
 
   public List<Route> routes() {
-    return List.of(Route.get("/v1/backup", RequiredPermission.ADMIN, this::backup));
+    return List.of(Route.get("/v1/backup", RequiredPermission.ADMIN, this::backup).asWaiting());
   }
 
   private CompletionStage<Response> backup(Call call) {

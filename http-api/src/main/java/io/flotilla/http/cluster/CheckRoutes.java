@@ -46,7 +46,7 @@ public final class CheckRoutes {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/groups/{group}/check", RequiredPermission.ADMIN, this::begin),
-        Route.get("/v1/groups/{group}/check", RequiredPermission.ADMIN, this::follow),
+        Route.get("/v1/groups/{group}/check", RequiredPermission.ADMIN, this::follow).asWaiting(),
         Route.get("/v1/checks", RequiredPermission.NAME, this::list));
   }
 

@@ -33,9 +33,9 @@ public final class JobRoutes {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/mapreduce/jobs", RequiredPermission.JOBS, this::list),
-        Route.post("/v1/mapreduce/jobs", RequiredPermission.JOBS, this::submit),
+        Route.post("/v1/mapreduce/jobs", RequiredPermission.JOBS, this::submit).asWaiting(),
         Route.get("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::status),
-        Route.delete("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::cancel));
+        Route.delete("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::cancel).asWaiting());
   }
 
   private CompletionStage<Response> submit(Call call) {

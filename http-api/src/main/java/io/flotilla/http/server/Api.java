@@ -8,6 +8,7 @@ import io.flotilla.http.Caller;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
 import io.flotilla.http.Request;
+import io.flotilla.http.RequestReport;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -17,6 +18,8 @@ import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Origins;
 import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.RequestListener;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +45,7 @@ final class Api {
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;
   private final ClientAdmission admission;
+  private final RequestListener requests;
 
   Api(HttpServer.Setup setup, HttpMetrics metrics) {
     this.routes = new RouteTable(setup.routes());
@@ -53,6 +57,11 @@ final class Api {
     this.load = setup.http().load();
     this.identity = setup.identity();
     this.admission = setup.admission();
+    this.requests = setup.requests();
+  }
+
+  RequestReport newReport(ClientAddress client) {
+    return new RequestReport(requests, client);
   }
 
   /** Answers a request. */
@@ -76,6 +85,7 @@ final class Api {
 
   /** Answers a request on a connection beyond the limit. */
   CompletionStage<Response> turnAway(Request request) {
+    callOf(request).ifPresent(request.report()::onRouted);
     Response refusal = callOf(request).map(call -> call.route().epilogue().apply(call, tooManyConnections))
         .orElse(tooManyConnections);
     return CompletableFuture.completedFuture(uncached(method(request), refusal));
@@ -104,6 +114,7 @@ final class Api {
   }
 
   private CompletionStage<Response> answer(Call anonymous) {
+    anonymous.request().report().onRouted(anonymous);
     Call call = anonymous;
     CompletionStage<Response> answer;
     try {
@@ -133,6 +144,7 @@ final class Api {
     origins.check(call.request());
     Caller caller = credentials.callerOf(call.request());
     call.request().memory().logIn(caller);
+    call.request().report().onIdentified(caller);
     return call.from(caller);
   }
 

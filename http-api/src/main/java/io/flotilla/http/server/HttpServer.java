@@ -13,6 +13,7 @@ import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.RequestListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ public final class HttpServer {
    * @param identity while the node is refused by its cluster, only the routes that need no more than a name work
    */
   public record Setup(HttpContext http, List<Route> routes, Credentials credentials, Supplier<ClusterIdentity> identity,
-      ClientAdmission admission, MeterRegistry metrics) {}
+      ClientAdmission admission, MeterRegistry metrics, RequestListener requests) {}
 
   /** A server that accepts connections. */
   public interface Binding {

@@ -96,6 +96,10 @@ final class IncomingBody implements RequestBody {
     link.setDeadline(delay, () -> fail(new TimeoutException()));
   }
 
+  long receivedBytes() {
+    return receivedBytes;
+  }
+
   boolean isWanted() {
     return reading.isPresent();
   }

@@ -11,6 +11,7 @@ import io.flotilla.http.Response;
 import io.flotilla.port.Link;
 import io.flotilla.port.PacedTasks;
 import io.flotilla.port.budget.FairBudget;
+import io.flotilla.traffic.ClientAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -52,6 +53,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private static final int REQUESTS_PER_TURN = 8;
 
   private final Link link;
+  private final ClientAddress client;
   private final Shared shared;
   private final Connections connections;
   private final RequestParser parser;
@@ -70,6 +72,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   RestConnection(Link link, Shared shared) {
     this.link = link;
+    this.client = ClientAddress.of(link.peer());
     this.shared = shared;
     this.connections = shared.connections;
     this.thread = shared.tasks.on(link.channel().eventLoop());
@@ -213,7 +216,8 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private void refuseAndClose(Problem problem) {
     isBusy = true;
     connections.busy();
-    write(Answers.problem(problem), newMemory(), new ResponseWriter.Framing(false, false, false));
+    Response refusal = shared.api.newReport(client).onAnswered(0, Answers.problem(problem), true);
+    write(refusal, newMemory(), new ResponseWriter.Framing(false, false, false));
   }
 
   private void begin(RequestParser.Head head) {
@@ -223,7 +227,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     isBusy = true;
     connections.busy();
     IncomingBody incoming = new IncomingBody(head.message(), link, this, parser, shared.settings);
-    IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link);
+    IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link, shared.api.newReport(client));
     body = Optional.of(request.body());
     Function<Request, CompletionStage<Response>> handler = isCounted ? shared.api::handle : this::handleBeyondLimit;
     var _ = CompletableFuture.completedFuture(request).thenCompose(handler)
@@ -272,7 +276,9 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     boolean endsWithConnection = response.content() instanceof Content.Streamed streamed && (!streamed.endsSoon() || request.isHttp10());
     boolean takesMore = isCounted && !connections.isStopping() && request.body().isComplete();
     boolean keepsAlive = takesMore && request.wantsToKeepAlive() && !endsWithConnection;
-    write(response, request.memory(), new ResponseWriter.Framing(request.method().equals("HEAD"), request.isHttp10(), keepsAlive));
+    boolean isHead = request.method().equals("HEAD");
+    Response counted = request.report().onAnswered(request.target().length() + request.body().receivedBytes(), response, !isHead);
+    write(counted, request.memory(), new ResponseWriter.Framing(isHead, request.isHttp10(), keepsAlive));
   }
 
   private void write(Response response, CallMemory memory, ResponseWriter.Framing framing) {

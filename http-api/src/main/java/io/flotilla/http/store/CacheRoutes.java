@@ -52,7 +52,7 @@ public final class CacheRoutes {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/cache/holds/{hold}", RequiredPermission.READ, this::take),
-        Route.get("/v1/cache/holds/{hold}", RequiredPermission.READ, this::awaitWanted),
+        Route.get("/v1/cache/holds/{hold}", RequiredPermission.READ, this::awaitWanted).asWaiting(),
         Route.delete("/v1/cache/holds/{hold}", RequiredPermission.READ, this::release),
         Route.get("/v1/cache/keys/{key...}", RequiredPermission.READ, this::read).asLoad());
   }

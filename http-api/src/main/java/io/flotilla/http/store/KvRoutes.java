@@ -158,9 +158,17 @@ final class KvRoutes {
     var writer = headers.writer(client);
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
+      call.request().report().onKey(firstKeyOf(batch));
       return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
           .thenApply(batch.onlyReads() ? call.reads()::counted : call.reads()::countedAfterWrite);
     });
+  }
+
+  private static String firstKeyOf(KvRequest.Batch batch) {
+    if (!batch.checks().isEmpty()) {
+      return batch.checks().getFirst().key().toString();
+    }
+    return batch.operations().isEmpty() ? "" : batch.operations().getFirst().key().toString();
   }
 
   private CompletionStage<Response> transactions(Call call) {

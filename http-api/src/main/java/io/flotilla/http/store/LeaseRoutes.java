@@ -34,6 +34,7 @@ final class LeaseRoutes {
     var writer = WriteHeaders.of(call).writer(client);
     return bodies.readObject(call, List.of("key", "ttl"), body -> {
       KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(call.caller(), body.pointer("ttl"), body.string("ttl")));
+      call.request().report().onKey(grant.key().toString());
       StoreAccess.checkLifetime(call.caller(), body.pointer("key"), grant.key(), grant.ttl());
       return writer.apply(grant).thenApply(StoreAnswers::ofGrant);
     });

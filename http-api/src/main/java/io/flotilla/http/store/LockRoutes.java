@@ -49,6 +49,7 @@ final class LockRoutes {
     Duration wait = call.query("wait").waitLimit().orElse(Duration.ZERO);
     var writer = WriteHeaders.of(call).writer(client);
     if (wait.isPositive()) {
+      call.request().report().markWaiting();
       watchers.checkRoom(); // Once the lease has its place, the response must not say that nothing was applied.
     }
     return bodies.readFields(call, FIELDS, body -> CompletableFuture.completedFuture(parse(call.caller(), lock, body))).thenCompose(join -> {

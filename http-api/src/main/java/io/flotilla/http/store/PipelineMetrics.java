@@ -38,7 +38,7 @@ final class PipelineMetrics {
         _ -> operations.withTags("op", labels.op, "status", Integer.toString(labels.status)));
   }
 
-  private static String nameOf(PipelineParser.Line line) {
+  static String nameOf(PipelineParser.Line line) {
     return !(line instanceof PipelineParser.Accepted accepted) ? "refused" : switch (accepted.operation()) {
       case KvRequest.Put _ -> "put";
       case KvRequest.Append _ -> "append";

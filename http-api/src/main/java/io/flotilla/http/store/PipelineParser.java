@@ -26,12 +26,14 @@ final class PipelineParser {
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
   /** A line that is not blank. */
-  sealed interface Line {}
+  sealed interface Line {
+    int sizeBytes();
+  }
 
   /** Only a write has a stamp. */
-  record Accepted(KvRequest.Operation operation, Optional<SessionStamp> stamp) implements Line {}
+  record Accepted(KvRequest.Operation operation, Optional<SessionStamp> stamp, int sizeBytes) implements Line {}
 
-  record Refused(Problem problem) implements Line {}
+  record Refused(Problem problem, int sizeBytes) implements Line {}
 
   private PipelineParser() {}
 
@@ -96,11 +98,11 @@ final class PipelineParser {
       boolean isRead = fields.string("op").equals("get");
       KvRequest.Operation operation =
           BatchParser.operation(fields, isRead ? FIELDS_OF_READ : FIELDS_OF_WRITE, maxValueBytes, caller);
-      Accepted accepted = new Accepted(operation, WriteHeaders.stampOf(fields, caller));
+      Accepted accepted = new Accepted(operation, WriteHeaders.stampOf(fields, caller), text.length);
       StoreAccess.checkOperation(caller, place, operation);
       return accepted;
     } catch (RefusedException refused) {
-      return new Refused(refused.problem());
+      return new Refused(refused.problem(), text.length);
     }
   }
 }

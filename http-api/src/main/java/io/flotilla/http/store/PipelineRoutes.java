@@ -44,10 +44,11 @@ final class PipelineRoutes {
     var _ = http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
       List<PipelineParser.Line> lines = PipelineParser.parse(body, http.settings().maxValueBytes(), call.caller());
       boolean hasForbidden = lines.stream().anyMatch(PipelineRoutes::isForbidden);
+      call.request().report().splitIntoParts();
       LineAnswer answer = http.lineAnswer(call, lines.size());
       var _ = answer.response()
           .thenAccept(begun -> response.complete(hasForbidden ? begun.asPartlyForbidden() : begun));
-      return new PipelineRun(client, call.caller(), answer, metrics, startedNanos).start(lines);
+      return new PipelineRun(client, call, answer, metrics, startedNanos).start(lines);
     }).exceptionally(failure -> {
       response.completeExceptionally(failure);
       return null;
@@ -56,6 +57,6 @@ final class PipelineRoutes {
   }
 
   private static boolean isForbidden(PipelineParser.Line line) {
-    return line instanceof PipelineParser.Refused(var problem) && problem.kind() == Problem.Kind.FORBIDDEN;
+    return line instanceof PipelineParser.Refused(var problem, _) && problem.kind() == Problem.Kind.FORBIDDEN;
   }
 }

@@ -2,10 +2,12 @@ package io.flotilla.http.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.LineAnswer;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.RequestReport;
 import io.flotilla.http.Response;
 import io.flotilla.http.store.PipelineParser.Accepted;
 import io.flotilla.http.store.PipelineParser.Line;
@@ -26,15 +28,17 @@ final class PipelineRun {
 
   private final KvClient client;
   private final Caller caller;
+  private final RequestReport report;
   private final LineAnswer answer;
   private final PipelineMetrics metrics;
   private final long startedNanos;
   private final AtomicInteger running = new AtomicInteger();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  PipelineRun(KvClient client, Caller caller, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
+  PipelineRun(KvClient client, Call call, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
     this.client = client;
-    this.caller = caller;
+    this.caller = call.caller();
+    this.report = call.request().report();
     this.answer = answer;
     this.metrics = metrics;
     this.startedNanos = startedNanos;
@@ -85,7 +89,7 @@ final class PipelineRun {
   private void onFound(int index, Accepted line, KvReply.Found found) {
     try {
       if (answer.offer(found.value().length, () -> PipelineLines.of(index, found), () -> readAgain(index, line))) {
-        onAnswered(line, 200);
+        onAnswered(line, 200, found.value().length);
       }
     } catch (RefusedException refused) {
       answerWith(index, line, Answers.problem(refused.problem()));
@@ -95,7 +99,7 @@ final class PipelineRun {
   /** The client decides when this happens. So its permission may have ended. */
   private void readAgain(int index, Accepted line) {
     if (answer.isClosed()) {
-      onEnded();
+      onEnded(line, "disconnected", 0);
     } else if (caller.mayStillRead(KeyRange.only(line.operation().key().toString()))) {
       execute(index, line);
     } else {
@@ -105,15 +109,17 @@ final class PipelineRun {
 
   private void answerWith(int index, Line line, Response single) {
     answer.add(PipelineLines.of(index, single));
-    onAnswered(line, single.status());
+    onAnswered(line, single.status(), single.bytes().length);
   }
 
-  private void onAnswered(Line line, int status) {
+  private void onAnswered(Line line, int status, long responseBytes) {
     metrics.answered(line, status, startedNanos);
-    onEnded();
+    onEnded(line, Integer.toString(status), responseBytes);
   }
 
-  private void onEnded() {
+  private void onEnded(Line line, String status, long responseBytes) {
+    String key = line instanceof Accepted accepted ? accepted.operation().key().toString() : "";
+    report.onPartEnded("pipeline " + PipelineMetrics.nameOf(line), key, line.sizeBytes(), responseBytes, status);
     if (running.decrementAndGet() == 0) {
       ended.complete(null);
     }

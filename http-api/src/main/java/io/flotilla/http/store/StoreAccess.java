@@ -24,7 +24,9 @@ final class StoreAccess {
 
   /** Refuses the request unless the caller may read the key, or write it if the method is not GET. */
   static Key permitted(Call call, String place, Key key) {
-    call.caller().checkKey(place, key.toString(), !call.isRead());
+    String text = key.toString();
+    call.request().report().onKey(text);
+    call.caller().checkKey(place, text, !call.isRead());
     return key;
   }
 

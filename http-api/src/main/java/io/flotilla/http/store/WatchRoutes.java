@@ -43,7 +43,8 @@ final class WatchRoutes {
   }
 
   List<Route> routes() {
-    return List.of(Route.get("/v1/watch", RequiredPermission.READ, this::watch).withEpilogue(WatchRoutes::keepReconnecting));
+    return List.of(Route.get("/v1/watch", RequiredPermission.READ, this::watch).asWaiting()
+        .withEpilogue(WatchRoutes::keepReconnecting));
   }
 
   private CompletionStage<Response> watch(Call call) {

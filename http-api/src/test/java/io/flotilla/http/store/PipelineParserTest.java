@@ -44,7 +44,7 @@ class PipelineParserTest {
       }
       String text = random.nextBoolean() ? file.toString() : file.toString().stripTrailing();
 
-      assertThat(parse(text.getBytes(charset))).as("seed %d", seed).usingRecursiveComparison()
+      assertThat(parse(text.getBytes(charset))).as("seed %d", seed).usingRecursiveComparison().ignoringFields("sizeBytes")
           .isEqualTo(samples.stream().map(Sample::expected).toList());
     }
   }
@@ -64,7 +64,7 @@ class PipelineParserTest {
       assertThat(lines).as("seed %d", seed).hasSize(3);
       assertThat(List.of(lines.getFirst(), lines.getLast())).map(line -> ((Accepted) line).operation().key())
           .as("seed %d", seed).containsOnly(neighbour.expected.operation().key());
-      if (lines.get(1) instanceof Refused(var problem)) {
+      if (lines.get(1) instanceof Refused(var problem, _)) {
         assertThat(problem.detail()).as("seed %d", seed).startsWith("line 2");
         refused++;
       }
@@ -111,7 +111,7 @@ class PipelineParserTest {
       fields.putAll(Map.of("session", session, "sequence", number));
     }
     return new Sample(new String(Json.write(new TreeMap<>(fields)), UTF_8),
-        new Accepted(operation, Optional.of(new SessionStamp(session, number)).filter(_ -> isStamped)));
+        new Accepted(operation, Optional.of(new SessionStamp(session, number)).filter(_ -> isStamped), 0));
   }
 
   private static <T> T oneOf(Random random, List<T> choices) {
