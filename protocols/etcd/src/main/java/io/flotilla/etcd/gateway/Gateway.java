@@ -13,6 +13,7 @@ import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.RequestListener;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,6 +63,7 @@ public final class Gateway {
 
   private final Access access;
   private final GatewayEvents events;
+  private final RequestListener listener;
   private final EtcdGroup group;
   private final Leadership leadership;
   private final Alarms alarms;
@@ -77,6 +79,7 @@ public final class Gateway {
     this.access = access;
     this.events = events;
     system = node.system();
+    listener = node.requests();
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
     Replicas replicas = new Replicas(node);
     leadership = new Leadership(replicas, events);
@@ -124,6 +127,11 @@ public final class Gateway {
   /** Throws an {@link EtcdException} unless the caller may read the metrics. */
   public void admitScraper(Metadata metadata) {
     access.admitAnyName(metadata, "GET /metrics");
+  }
+
+  /** The port reports its calls here. */
+  public RequestListener listener() {
+    return listener;
   }
 
   public Health health() {

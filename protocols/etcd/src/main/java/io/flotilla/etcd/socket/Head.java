@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param target the path with its query
  * @param headers finds the value for a name in lower case, or null
  */
-record Head(String method, String target, Function<String, CharSequence> headers, Peer peer) {
+record Head(String method, String target, Function<String, CharSequence> headers, Peer peer, CallReport report) {
   private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
   private static final Map<Character, ChronoUnit> UNITS =
       Map.of('H', ChronoUnit.HOURS, 'M', ChronoUnit.MINUTES, 'S', ChronoUnit.SECONDS,
@@ -49,7 +49,7 @@ record Head(String method, String target, Function<String, CharSequence> headers
         .map(value -> value.startsWith(BEARER) ? value.substring(BEARER.length()) : value);
     boolean requiresLeader =
         header("hasleader").or(() -> header("grpc-metadata-hasleader")).filter("true"::equals).isPresent();
-    return new Metadata(peer.address, token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
+    return new Metadata(peer.address.host(), token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
   }
 
   private static Duration timeoutOf(String text) {

@@ -2,6 +2,7 @@ package io.flotilla.etcd.socket;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.port.Link;
 import io.flotilla.port.RequestDecoder;
@@ -83,6 +84,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     current = Optional.of(outlet);
     checkLater();
     if (!isValid) {
+      requests.newReport(peer).onEnded(Code.INVALID_ARGUMENT);
       var _ = JsonCall.refuse(outlet, EtcdError.invalid("the request is not valid HTTP, or its head is too large"));
       return;
     }
@@ -90,7 +92,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     if (HttpUtil.is100ContinueExpected(request)) {
       var _ = link.channel().writeAndFlush(Unpooled.wrappedBuffer(CONTINUE));
     }
-    Head head = new Head(request.method().name(), request.uri(), request.headers()::get, peer);
+    Head head = new Head(request.method().name(), request.uri(), request.headers()::get, peer, requests.newReport(peer));
     outlet.connect(() -> requests.open(head, outlet, false), hasNoBody);
   }
 

@@ -126,7 +126,8 @@ final class Http2Streams extends Http2ConnectionHandler {
     public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int padding,
         boolean endsStream) {
       if (!streams.containsKey(id)) {
-        Head head = new Head(Objects.toString(headers.method(), ""), Objects.toString(headers.path(), ""), headers::get, peer);
+        Head head = new Head(Objects.toString(headers.method(), ""), Objects.toString(headers.path(), ""), headers::get, peer,
+            requests.newReport(peer));
         Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), head);
         streams.put(id, outlet);
         outlet.connect(requests.open(head, outlet, true));

@@ -2,13 +2,14 @@ package io.flotilla.etcd.socket;
 
 import io.flotilla.port.Link;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.ClientAddress;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 
 /** One connection, with the common name in its client's certificate. */
 final class Peer {
   final Link link;
-  final String address;
+  final ClientAddress address;
   final Accounts accounts;
   /** Empty until a caller has proved a name. */
   Optional<User> user = Optional.empty();
@@ -19,7 +20,7 @@ final class Peer {
 
   Peer(Link link, Accounts accounts, Optional<String> certificateName) {
     this.link = link;
-    address = link.peer().getAddress().getHostAddress();
+    address = ClientAddress.of(link.peer());
     this.accounts = accounts;
     this.certificateName = certificateName;
   }

@@ -42,7 +42,7 @@ final class PlainRequests {
       case "/metrics" -> Optional.of(() -> scrape(head));
       default -> probes.find(head);
     };
-    answer.ifPresent(known -> answer(head.peer(), outlet, known));
+    answer.ifPresent(known -> answer(head, outlet, known));
     return answer.isPresent();
   }
 
@@ -56,18 +56,28 @@ final class PlainRequests {
   }
 
   /** The request counts as a call. Otherwise one connection could start any number of checks. */
-  private static void answer(Peer peer, Outlet outlet, Supplier<CompletionStage<PlainAnswer>> answer) {
+  private static void answer(Head head, Outlet outlet, Supplier<CompletionStage<PlainAnswer>> answer) {
+    head.report().onPlainRequest(head.path());
+    Peer peer = head.peer();
     Share place = peer.accounts.calls().newShare();
     EtcdError.TOO_MANY_REQUESTS.unless(place.tryGrow(1));
     var _ = completedFuture(null).thenCompose(_ -> answer.get()).whenComplete((ready, failure) -> peer.execute(() ->
-        (failure == null ? send(peer, outlet, ready) : JsonCall.refuse(outlet, PortCall.errorOf(failure))).thenRun(place::close)));
+        (failure == null ? send(head, outlet, ready) : refuse(head, outlet, PortCall.errorOf(failure))).thenRun(place::close)));
   }
 
-  private static CompletionStage<Void> send(Peer peer, Outlet outlet, PlainAnswer answer) {
+  private static CompletionStage<Void> refuse(Head head, Outlet outlet, EtcdError error) {
+    head.report().onEnded(error.code());
+    return JsonCall.refuse(outlet, error);
+  }
+
+  private static CompletionStage<Void> send(Head head, Outlet outlet, PlainAnswer answer) {
+    Peer peer = head.peer();
     Share memory = peer.accounts.probes().newShare(() -> peer.execute(outlet::abort));
     if (!memory.tryGrow(answer.body().length)) {
-      return JsonCall.refuse(outlet, EtcdError.TOO_MANY_REQUESTS);
+      return refuse(head, outlet, EtcdError.TOO_MANY_REQUESTS);
     }
+    head.report().onSent(answer.body().length);
+    head.report().onEnded(answer.code());
     memory.setAwaitsClient(true);
     return outlet.respond(answer.code().httpStatus(), Map.of("content-type", answer.contentType()), answer.body()).thenRun(memory::close);
   }

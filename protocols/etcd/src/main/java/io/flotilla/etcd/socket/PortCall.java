@@ -133,6 +133,7 @@ abstract class PortCall implements Incoming, Sink {
   }
 
   final void onReceived(int bytes) {
+    head.report().onReceived(bytes);
     arriving.ifPresent(share -> share.onMoved(bytes));
   }
 
@@ -188,6 +189,7 @@ abstract class PortCall implements Incoming, Sink {
   final CompletionStage<Void> pass(List<Request> messages, Share share) {
     CompletionStage<Void> handled = completedFuture(null);
     for (Request message : messages) {
+      head.report().onRequest(message);
       CompletionStage<Void> next = exchange.receive(message);
       handled = handled.thenCompose(_ -> next);
     }
@@ -237,6 +239,7 @@ abstract class PortCall implements Incoming, Sink {
     endInput();
     place.close();
     if (!isAnswered) {
+      head.report().onEnded(Code.CANCELLED);
       exchange.fail(EtcdError.CANCELLED);
     }
   }
@@ -251,6 +254,10 @@ abstract class PortCall implements Incoming, Sink {
     boolean isRunning = peer.execute(() -> {
       isAnswered = piece.endsCall();
       isWithinMessage = !piece.isLast();
+      head.report().onSent(sizeBytes);
+      if (piece.endsCall()) {
+        head.report().onEnded(Code.OK);
+      }
       addUnsent(sizeBytes);
       var _ = writePiece(piece).thenRun(() -> {
         addUnsent(-sizeBytes);
@@ -283,6 +290,7 @@ abstract class PortCall implements Incoming, Sink {
   @Override
   public final void end(Optional<EtcdError> error) {
     execute(() -> {
+      head.report().onEnded(error.map(EtcdError::code).orElse(Code.OK));
       boolean wasAnswered = isAnswered;
       isAnswered = true;
       endInput();

@@ -74,6 +74,10 @@ final class Requests {
     return (int) calls.heldBytes();
   }
 
+  CallReport newReport(Peer peer) {
+    return new CallReport(gateway.listener(), peer.address);
+  }
+
   /** Only HTTP/2 can carry gRPC. */
   Incoming open(Head head, Outlet outlet, boolean isHttp2) {
     boolean isGrpc = isHttp2
@@ -86,9 +90,11 @@ final class Requests {
       String path = head.path();
       Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path))
           .orElseThrow(() -> refusalOf(path, isGrpc).exception());
+      head.report().onMethod(method);
       var _ = recognise(head);
       if (!head.peer().hasPlace && places.areTaken()) {
         places.turnAway(head.peer().link);
+        head.report().onEnded(Code.UNAVAILABLE);
         return Incoming.IGNORED;
       }
       PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
@@ -97,6 +103,7 @@ final class Requests {
       }
       return call;
     } catch (EtcdException refused) {
+      head.report().onEnded(refused.error().code());
       var _ = isGrpc ? GrpcCall.refuse(outlet, refused.error()) : JsonCall.refuse(outlet, refused.error());
       return Incoming.IGNORED;
     }
@@ -110,6 +117,7 @@ final class Requests {
     Peer peer = head.peer();
     try {
       Optional<User> user = Optional.of(gateway.userOf(head.metadata()));
+      head.report().onIdentified(user.get());
       if (!user.equals(peer.user)) {
         peer.user = user;
         peer.accounts.logIn(user.get());

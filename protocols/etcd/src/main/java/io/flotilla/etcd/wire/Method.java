@@ -93,12 +93,14 @@ public enum Method {
   private static final Map<String, Method> BY_GRPC_PATH = byPath(Method::grpcPath);
   private static final Map<String, Method> BY_JSON_PATH = byPath(Method::jsonPath);
 
+  private final String title;
   private final String grpcPath;
   private final String jsonPath;
   private final Class<? extends Request> request;
   private final Class<? extends Record> response;
 
   Method(String grpcName, String jsonName, Class<? extends Request> request, Class<? extends Record> response) {
+    this.title = grpcName.substring(grpcName.indexOf('/') + 1);
     this.grpcPath = "/" + grpcName;
     this.jsonPath = "/v3/" + jsonName;
     this.request = request;
@@ -125,6 +127,11 @@ public enum Method {
         .filter(subject -> lower.contains(subject.getKey())).findFirst()
         .map(subject -> "; use 'flotilla %s'".formatted(subject.getValue())).orElse("");
     return EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "this call is not offered" + advice);
+  }
+
+  /** The name without the service, such as {@code Put}. */
+  public String title() {
+    return title;
   }
 
   public String grpcPath() {

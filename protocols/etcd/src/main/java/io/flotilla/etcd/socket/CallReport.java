@@ -1,0 +1,102 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
+import io.flotilla.port.budget.User;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.RequestListener;
+import io.flotilla.traffic.ServedRequest;
+import io.flotilla.traffic.ServedRequest.Kind;
+import java.util.Arrays;
+
+/**
+ * Reports one call to the node's {@link RequestListener}. Most calls are reported at their end. A call that waits on
+ * purpose may last for days, so its requests and responses are reported as they pass. Only the connection's thread uses it.
+ */
+final class CallReport {
+  private final RequestListener listener;
+  private final ClientAddress address;
+  private final long openedNanos = System.nanoTime();
+  private Kind kind = Kind.TIMED;
+  private String operation = "unknown";
+  private String key = "";
+  private String user = "";
+  /** The bytes that are not reported yet. */
+  private long requestBytes;
+  private long responseBytes;
+  private boolean isCounted;
+  private boolean hasKey;
+  private boolean hasEnded;
+
+  CallReport(RequestListener listener, ClientAddress address) {
+    this.listener = listener;
+    this.address = address;
+  }
+
+  void onMethod(Method method) {
+    operation = method.title();
+    if (method.mayWait() || method == Method.DEFRAGMENT || method == Method.MOVE_LEADER) {
+      kind = Kind.WAITING;
+    }
+  }
+
+  void onPlainRequest(String path) {
+    operation = path;
+  }
+
+  void onIdentified(User caller) {
+    user = caller instanceof User.Named(String name) ? name : "";
+  }
+
+  void onReceived(long bytes) {
+    requestBytes += bytes;
+  }
+
+  void onRequest(Request request) {
+    String own = RequestKeys.of(request);
+    if (!own.isEmpty()) {
+      key = hasKey ? commonFolderOf(key, own) : own;
+      hasKey = true;
+    }
+    if (request instanceof CompactionRequest compaction && compaction.physical()) {
+      kind = Kind.WAITING;
+    }
+    if (kind == Kind.WAITING) {
+      send(kind, own, "");
+    }
+  }
+
+  /** The events of all watchers in a stream count for the prefix that they share. */
+  private static String commonFolderOf(String one, String other) {
+    int mismatch = Arrays.mismatch(one.toCharArray(), other.toCharArray());
+    return mismatch < 0 ? one : one.substring(0, one.lastIndexOf('/', mismatch - 1) + 1);
+  }
+
+  void onSent(long bytes) {
+    responseBytes += bytes;
+    if (isCounted) {
+      send(Kind.STREAMED, key, "");
+    }
+  }
+
+  /** Only the first end counts. */
+  void onEnded(Code code) {
+    if (!isCounted) {
+      send(kind, key, code.name());
+    }
+    hasEnded = true;
+  }
+
+  private void send(Kind as, String usedKey, String status) {
+    if (!hasEnded) {
+      listener.onServed(new ServedRequest(ClientPort.ETCD, as, operation, usedKey, user, address, requestBytes,
+          responseBytes, status, System.nanoTime() - openedNanos));
+      isCounted = true;
+      requestBytes = 0;
+      responseBytes = 0;
+    }
+  }
+}
