@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.traffic.ClientAddress;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.List;
 
@@ -7,6 +8,8 @@ import java.util.List;
 public interface ClientSocket {
   /** While more than this waits for the client to read it, the gateway starts no request batch. */
   int BUSY_BYTES = 1 << 20;
+
+  ClientAddress address();
 
   /** What the transport has proved: the client's address, and the subject of its certificate. */
   List<Identity> identities();

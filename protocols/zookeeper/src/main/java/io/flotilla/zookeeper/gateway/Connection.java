@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Handshake;
 import java.time.Duration;
@@ -21,7 +22,11 @@ final class Connection {
   private record AwaitingHandshake() implements Phase {}
 
   /** Clients send their first requests without waiting for the answer to the handshake. */
-  private record Attaching(List<byte[]> earlyFrames, boolean isNewSession) implements Phase {}
+  private record Attaching(List<byte[]> earlyFrames, Attempt attempt) implements Phase {
+    boolean isNewSession() {
+      return attempt.handshake().sessionId() == 0;
+    }
+  }
 
   private record Serving(RequestBatches batches, Outbox outbox, long attachedNanos) implements Phase {}
 
@@ -30,6 +35,7 @@ final class Connection {
   private final GatewayContext gateway;
   private final ClientSocket socket;
   private final Credentials credentials;
+  private final RequestReports reports;
   private Phase phase = new AwaitingHandshake();
   private Attachment attachment = new Attachment(0, 0);
   private Duration timeout = Duration.ZERO;
@@ -42,6 +48,7 @@ final class Connection {
     this.gateway = gateway;
     this.socket = socket;
     credentials = new Credentials(gateway.settings, socket);
+    reports = new RequestReports(gateway, socket.address(), credentials);
   }
 
   void onFrames(List<byte[]> frames) {
@@ -70,8 +77,8 @@ final class Connection {
     var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, gateway.random.nextLong(), handshake.lastZxidSeen());
     TreeCommand command =
         isNew ? new TreeCommand.Open(login, gateway.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
-    phase = new Attaching(new ArrayList<>(), isNew);
     Attempt attempt = new Attempt(handshake, frameBytes, password, gateway.nanos());
+    phase = new Attaching(new ArrayList<>(), attempt);
     gateway.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
   }
 
@@ -103,8 +110,9 @@ final class Connection {
     attachment = attached.attachment();
     heardNanos = gateway.nanos();
     gateway.feed.start(attached.zxid());
-    Outbox outbox = new Outbox(gateway, socket, timeout.toNanos(), attempt.sentNanos());
+    Outbox outbox = new Outbox(gateway, socket, reports, timeout.toNanos(), attempt.sentNanos());
     outbox.addAnswer(attempt.handshake().answer(attachment.sessionId(), (int) timeout.toMillis(), attempt.password()), attempt.frameBytes());
+    reports.onHandshakeEnded(attempt.frameBytes(), outbox.answerBytes(), ErrorCode.OK.name(), attempt.sentNanos());
     phase = new Serving(new RequestBatches(gateway, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
     if (!outbox.isSessionSurelyAlive()) {
       noteActivity(); // The client sends no ping before it has this answer.
@@ -198,14 +206,27 @@ final class Connection {
 
   void close(CloseReason reason) {
     if (isOpen()) {
-      onClosed();
+      release(reason);
       socket.close(reason);
     }
   }
 
   void onClosed() {
-    serving().ifPresent(serving -> serving.batches().release());
+    release(CloseReason.DISCONNECTED);
+  }
+
+  private void release(CloseReason reason) {
+    if (phase instanceof Attaching(var earlyFrames, var attempt)) {
+      reports.onHandshakeEnded(attempt.frameBytes(), 0, reason.name(), attempt.sentNanos());
+      earlyFrames.stream().filter(frame -> frame.length >= Frames.REQUEST_HEADER_BYTES)
+          .forEach(frame -> reports.onDropped(Waiting.parse(frame, gateway.nanos()), reason));
+    }
+    serving().ifPresent(serving -> serving.batches().release(reason));
     phase = new Closed();
+  }
+
+  RequestReports reports() {
+    return reports;
   }
 
   boolean isOpen() {

@@ -54,7 +54,7 @@ final class GatewayActor implements TreeCalls {
     this.status = status;
     tree = new TreeClient(node.groups(), node.time());
     gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
-        events, task -> context.getSelf().tell(new Deferred(task)));
+        events, node.requests(), task -> context.getSelf().tell(new Deferred(task)));
   }
 
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,

@@ -2,6 +2,7 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.RequestListener;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
@@ -17,6 +18,7 @@ final class GatewayContext {
   final InstantSource wallClock;
   final RandomGenerator random;
   final GatewayEvents events;
+  final RequestListener requests;
   final Subscriptions subscriptions;
   final Feed feed;
   final Renewals renewals;
@@ -31,7 +33,7 @@ final class GatewayContext {
   private final Executor soon;
 
   GatewayContext(GatewaySettings settings, TreeCalls tree, IntSupplier level, LongSupplier clock, InstantSource wallClock,
-      RandomGenerator random, GatewayEvents events, Executor soon) {
+      RandomGenerator random, GatewayEvents events, RequestListener requests, Executor soon) {
     this.settings = settings;
     this.tree = tree;
     this.level = level;
@@ -39,6 +41,7 @@ final class GatewayContext {
     this.wallClock = wallClock;
     this.random = random;
     this.events = events;
+    this.requests = requests;
     this.soon = soon;
     subscriptions = new Subscriptions(settings.maxWatches());
     feed = new Feed(tree, subscriptions);

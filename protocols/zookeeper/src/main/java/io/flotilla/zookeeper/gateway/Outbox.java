@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +11,14 @@ import java.util.List;
  * is cut off from the leader.
  */
 final class Outbox {
+  private record Answered(Waiting request, ErrorCode code, int answerBytes) {}
+
   private final GatewayContext gateway;
   private final ClientSocket socket;
+  private final RequestReports reports;
   private final long thirdOfTimeoutNanos;
   private List<byte[]> frames = new ArrayList<>();
-  private List<Waiting> answered = new ArrayList<>();
+  private List<Answered> answered = new ArrayList<>();
   private List<Notice> notices = new ArrayList<>();
   private long heldBytes;
   private long noticeBytes;
@@ -23,9 +27,10 @@ final class Outbox {
   private long renewalSentNanos;
 
   /** {@code renewalSentNanos} is when the command that gave the session to this connection was sent. */
-  Outbox(GatewayContext gateway, ClientSocket socket, long timeoutNanos, long renewalSentNanos) {
+  Outbox(GatewayContext gateway, ClientSocket socket, RequestReports reports, long timeoutNanos, long renewalSentNanos) {
     this.gateway = gateway;
     this.socket = socket;
+    this.reports = reports;
     this.renewalSentNanos = renewalSentNanos;
     thirdOfTimeoutNanos = timeoutNanos / 3;
   }
@@ -42,9 +47,9 @@ final class Outbox {
     heldBytes += frame.length;
   }
 
-  void addAnswer(byte[] frame, Waiting request) {
+  void addAnswer(byte[] frame, Waiting request, ErrorCode code) {
     addAnswer(frame, request.frameBytes());
-    answered.add(request);
+    answered.add(new Answered(request, code, frame.length));
   }
 
   void addAnswer(byte[] frame, int requestBytes) {
@@ -76,14 +81,22 @@ final class Outbox {
   void flush() {
     socket.send(List.copyOf(frames), answeredFrames, answeredBytes);
     long nowNanos = gateway.nanos();
-    for (Waiting request : answered) {
+    for (Answered each : answered) {
+      Waiting request = each.request;
+      reports.onEnded(request, each.answerBytes, each.code.name(), nowNanos);
       Opcode.of(request.operation().opcode()).ifPresent(opcode -> gateway.events.answered(opcode, nowNanos - request.receivedNanos()));
     }
+    notices.forEach(reports::onEventSent);
+    clear();
+  }
+
+  void dropAll(CloseReason reason) {
+    answered.forEach(each -> reports.onDropped(each.request, reason));
     clear();
   }
 
   /** Takes new lists, because those of an idle connection must not keep the capacity of its largest burst. */
-  void clear() {
+  private void clear() {
     notices.forEach(gateway.eventMemory::release);
     frames = new ArrayList<>();
     answered = new ArrayList<>();

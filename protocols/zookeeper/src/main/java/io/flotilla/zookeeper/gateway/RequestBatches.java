@@ -115,7 +115,7 @@ final class RequestBatches {
     if (!credentials.isAdmitted() && !authenticates(first.decode())) {
       answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NO_BODY, CloseReason.NOT_AUTHENTICATED);
     } else if (first.kind() == Waiting.Kind.READ && connection.isClientGone()) {
-      requests.removeFirst();
+      connection.reports().onDropped(requests.removeFirst(), CloseReason.DISCONNECTED);
     } else if (first.kind() == Waiting.Kind.LOCAL) {
       serveLocally(requests.removeFirst(), (Request.Local) first.decode());
     } else {
@@ -145,7 +145,7 @@ final class RequestBatches {
   }
 
   private void answerLocally(Waiting request, ErrorCode code, byte[] body) {
-    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(code), body), request);
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(code), body), request, code);
   }
 
   private void answerAndClose(Waiting request, ErrorCode code, byte[] body, CloseReason reason) {
@@ -218,7 +218,7 @@ final class RequestBatches {
   private void deliver(Waiting request, Answer answer) {
     lastZxid = answer.zxid();
     ErrorCode error = request.aboutWatches().map(read -> updateWatches(read, answer)).orElse(answer.error());
-    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(error), answer.body()), request);
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, gateway.settings.numberOf(error), answer.body()), request, error);
   }
 
   /** Returns the error for the client. */
@@ -289,12 +289,12 @@ final class RequestBatches {
   }
 
   /** The connection has ended. */
-  void release() {
+  void release(CloseReason reason) {
     watches.clear();
-    requests.clear();
+    requests.dropAll(request -> connection.reports().onDropped(request, reason));
     queued.forEach(gateway.eventMemory::release);
     queued.clear();
-    outbox.clear();
+    outbox.dropAll(reason);
     run = Optional.empty();
     memory.close();
     gateway.feed.forget(this);

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The requests of a connection that have no answer, oldest first. Its socket limits how many there are. */
@@ -54,7 +55,8 @@ final class RequestQueue {
     return requests.isEmpty();
   }
 
-  void clear() {
+  void dropAll(Consumer<Waiting> onDropped) {
+    requests.forEach(onDropped);
     requests.clear();
   }
 }

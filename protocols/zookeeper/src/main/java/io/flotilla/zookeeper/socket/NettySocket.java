@@ -6,6 +6,7 @@ import io.flotilla.port.Link;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.Share;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.ClientAddress;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -135,6 +136,11 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       isPaused = pauses;
       channel.config().setAutoRead(!pauses);
     }
+  }
+
+  @Override
+  public ClientAddress address() {
+    return ClientAddress.of(link.peer());
   }
 
   @Override

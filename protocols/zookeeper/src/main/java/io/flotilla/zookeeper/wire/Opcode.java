@@ -1,8 +1,10 @@
 package io.flotilla.zookeeper.wire;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The types of requests, with their numbers in a request's header. */
@@ -16,13 +18,21 @@ public enum Opcode {
       Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Opcode::number, opcode -> opcode));
 
   private final int number;
+  private final String title;
 
   Opcode(int number) {
     this.number = number;
+    title = Pattern.compile("_(acl|ttl|.)").matcher(name().toLowerCase(Locale.ROOT))
+        .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
   }
 
   public static Optional<Opcode> of(int number) {
     return Optional.ofNullable(BY_NUMBER.get(number));
+  }
+
+  /** ZooKeeper's spelling, such as {@code setData} or {@code getACL}. */
+  public String title() {
+    return title;
   }
 
   public int number() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.codec.Level;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
@@ -13,6 +15,7 @@ import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -26,15 +29,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.AddWatchRequest;
+import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The memory of frames that wait for a renewal. The gateway's classes run on a tree in the same thread. */
+/** The memory of frames that wait for a renewal, and their reports. The gateway's classes run on a tree in the same thread. */
 class HeldFramesTest implements TreeCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int HELD_BYTES = 4 << 20;
@@ -42,13 +47,14 @@ class HeldFramesTest implements TreeCalls {
   private final TreeStateMachine machine = new TreeStateMachine(TreeStateMachine.HISTORY_BYTES);
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final List<Connection> connections = new ArrayList<>();
+  private final List<ServedRequest> served = new ArrayList<>();
   private long nanos;
   private long index;
   private boolean isLeaderOld;
   private Consumer<TreeCommand> afterRefusal = _ -> {};
   private final GatewayContext gateway = new GatewayContext(
       new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false, false, false),
-      this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, tasks::add);
+      this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, served::add, tasks::add);
 
   @Test
   void largeAnswersWaitForRoomWhileSmallOnesPass() {
@@ -147,6 +153,47 @@ class HeldFramesTest implements TreeCalls {
     assertThat(refused).hasSize(1);
   }
 
+  @Test
+  void requestsAndEventsAreReportedOnceWithoutSecrets() {
+    byte[] secret = "secret:secret".getBytes(StandardCharsets.UTF_8);
+    Client client = new Client();
+    client.call(Opcode.AUTH, new AuthPacket(0, "digest", secret));
+    client.call(Opcode.EXISTS, new GetDataRequest("/a", true));
+    client.call(Opcode.MULTI, Bodies.multi(List.of(new Bodies.Part(Opcode.CREATE, new CreateRequest("/a", secret, Bodies.OPEN, 0)))));
+    gateway.feed.maybeAsk();
+    runTasks();
+    client.call(Opcode.PING, new byte[0]);
+    client.call(Opcode.SET_ACL, secret);
+    client.call(Opcode.SASL, new GetSASLRequest(secret));
+
+    assertThat(reports()).containsExactly("TIMED connect [] OK", "TIMED auth [] OK", "TIMED exists [/a] NO_NODE",
+        "TIMED multi [/a] OK", "STREAMED notification [/a] ", "WAITING ping [] OK", "TIMED setACL [] MARSHALLING_ERROR",
+        "TIMED sasl [] AUTH_FAILED");
+    assertThat(served.toString()).doesNotContain("secret");
+    assertThat(served.stream().mapToLong(ServedRequest::responseBytes).sum())
+        .isEqualTo(client.frames.stream().mapToLong(frame -> frame.length).sum());
+  }
+
+  @Test
+  void requestsWithoutAnAnswerAreReportedWhenTheirConnectionEnds() {
+    Client client = new Client();
+    served.clear();
+    nanos += TIMEOUT.toNanos() / 2;
+    client.call(Opcode.GET_DATA, new GetDataRequest("/held", false));
+    client.connection.onFrames(List.of(Client.frameOf(Opcode.SET_DATA, Bodies.of(new SetDataRequest("/sent", null, -1)))));
+    nanos += 7;
+    client.connection.close(CloseReason.NO_ANSWER);
+    client.connection.onClosed();
+    runTasks();
+
+    assertThat(reports()).containsExactlyInAnyOrder("TIMED getData [/held] NO_ANSWER", "TIMED setData [/sent] NO_ANSWER");
+    assertThat(served).map(ServedRequest::durationNanos).containsOnly(7L);
+  }
+
+  private Stream<String> reports() {
+    return served.stream().map(each -> "%s %s [%s] %s".formatted(each.kind(), each.operation(), each.key(), each.status()));
+  }
+
   @Override
   public void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler) {
     tasks.add(() -> {
@@ -212,6 +259,11 @@ class HeldFramesTest implements TreeCalls {
 
     private static byte[] frameOf(Opcode opcode, byte[] body) {
       return ByteBuffer.allocate(2 * Integer.BYTES + body.length).putInt(1).putInt(opcode.number()).put(body).array();
+    }
+
+    @Override
+    public ClientAddress address() {
+      return ClientAddress.UNKNOWN;
     }
 
     @Override

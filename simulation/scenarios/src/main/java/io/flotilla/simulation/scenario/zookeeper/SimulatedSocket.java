@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.zookeeper;
 
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import io.flotilla.traffic.ClientAddress;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -93,6 +94,11 @@ final class SimulatedSocket implements ClientSocket {
   }
 
   // The gateway's side
+
+  @Override
+  public ClientAddress address() {
+    return ClientAddress.UNKNOWN;
+  }
 
   @Override
   public List<Identity> identities() {

@@ -1,0 +1,81 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.port.budget.User;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.RequestListener;
+import io.flotilla.traffic.ServedRequest;
+import io.flotilla.traffic.ServedRequest.Kind;
+import io.flotilla.zookeeper.wire.Opcode;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Reports the requests of one connection to the node's {@link RequestListener}. */
+final class RequestReports {
+  /** The type, the flag and the error code before each part of a multi. */
+  private static final int MULTI_HEADER_BYTES = 9;
+  /** A Java character takes at most three bytes. So a longer path still has enough characters to be shown as cut. */
+  private static final int MAX_PATH_BYTES = 3 * (ServedRequest.MAX_KEY_LENGTH + 1);
+
+  private final GatewayContext gateway;
+  private final ClientAddress address;
+  private final Credentials credentials;
+
+  RequestReports(GatewayContext gateway, ClientAddress address, Credentials credentials) {
+    this.gateway = gateway;
+    this.address = address;
+    this.credentials = credentials;
+  }
+
+  void onHandshakeEnded(long requestBytes, long answerBytes, String status, long receivedNanos) {
+    send(Kind.TIMED, "connect", "", requestBytes, answerBytes, status, gateway.nanos() - receivedNanos);
+  }
+
+  /** A ping waits on purpose, for the next renewal of the sessions. */
+  void onEnded(Waiting request, long answerBytes, String status, long nowNanos) {
+    Optional<Opcode> opcode = Opcode.of(request.operation().opcode());
+    boolean reachesTree = opcode.isPresent() && request.kind() != Waiting.Kind.LOCAL;
+    String path = reachesTree ? pathOf(opcode.get(), request.operation().body()) : "";
+    Kind kind = request.kind() == Waiting.Kind.PING ? Kind.WAITING : Kind.TIMED;
+    send(kind, opcode.isPresent() ? opcode.get().title() : "unknown", path, request.frameBytes(), answerBytes, status,
+        nowNanos - request.receivedNanos());
+  }
+
+  /** The request gets no answer, because its connection has ended. */
+  void onDropped(Waiting request, CloseReason reason) {
+    onEnded(request, 0, reason.name(), gateway.nanos());
+  }
+
+  void onEventSent(Notice notice) {
+    send(Kind.STREAMED, "notification", notice.change().path(), 0, notice.frame().length, "", 0);
+  }
+
+  /** Decoding the whole request again would copy its data. */
+  private static String pathOf(Opcode opcode, byte[] body) {
+    return switch (opcode) {
+      case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, EXISTS, GET_DATA, SET_DATA, GET_ACL, SET_ACL,
+          GET_CHILDREN, GET_CHILDREN2, GET_ALL_CHILDREN_NUMBER, GET_EPHEMERALS, SYNC, CHECK, ADD_WATCH, CHECK_WATCHES,
+          REMOVE_WATCHES -> textAt(body, 0);
+      case MULTI, MULTI_READ -> textAt(body, MULTI_HEADER_BYTES);
+      case PING, AUTH, SASL, RECONFIG, SET_WATCHES, SET_WATCHES2, WHO_AM_I, CLOSE_SESSION -> "";
+    };
+  }
+
+  private static String textAt(byte[] body, int offset) {
+    int start = offset + Integer.BYTES;
+    if (start > body.length) {
+      return "";
+    }
+    long statedBytes = ByteBuffer.wrap(body).getInt(offset);
+    int length = Math.clamp(statedBytes, 0, Math.min(body.length - start, MAX_PATH_BYTES));
+    return new String(body, start, length, StandardCharsets.UTF_8);
+  }
+
+  private void send(Kind kind, String operation, String path, long requestBytes, long answerBytes, String status,
+      long durationNanos) {
+    String user = credentials.user() instanceof User.Named(String name) ? name : "";
+    gateway.requests.onServed(new ServedRequest(ClientPort.ZOOKEEPER, kind, operation, path, user, address, requestBytes,
+        answerBytes, status, durationNanos));
+  }
+}
