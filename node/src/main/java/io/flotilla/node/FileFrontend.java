@@ -6,7 +6,6 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
-import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
@@ -98,7 +97,7 @@ final class FileFrontend implements ServiceFrontend {
     S3Access access = new S3Access(keys);
     FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
     objects = Optional.of(files.objects());
-    S3Port port = openS3Port(files, access, new S3Metrics(metrics), node.admission());
+    S3Port port = openS3Port(files, access, new S3Metrics(metrics), node);
     return new Started(List.of(files, ChunkEraser.start(node, folder), access, port), routesOf(Optional.of(files), http),
         new FileGauges(metrics, files.admin()));
   }
@@ -120,9 +119,9 @@ final class FileFrontend implements ServiceFrontend {
   }
 
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
-  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, ClientAdmission admission) {
+  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, NodeContext node) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, admission::isOpen);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, node.requests(), node.admission()::isOpen);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

@@ -12,6 +12,7 @@ import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.text.Printable;
+import io.flotilla.traffic.RequestListener;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;
 import java.time.Instant;
@@ -33,8 +34,9 @@ final class S3Handler implements BlockingServer.Handler {
   private final FormCall forms;
   private final S3Keys keys;
   private final S3Events events;
+  private final RequestListener requests;
 
-  S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events) {
+  S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events, RequestListener requests) {
     this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
         S3Budgets.USUAL_WAIT, System::nanoTime);
     this.calls = new Calls(store);
@@ -43,6 +45,7 @@ final class S3Handler implements BlockingServer.Handler {
     this.forms = new FormCall(store);
     this.keys = keys;
     this.events = events;
+    this.requests = requests;
   }
 
   @Override
@@ -73,6 +76,7 @@ final class S3Handler implements BlockingServer.Handler {
     private final Exchange exchange;
     private final S3Reply reply;
     private final Reservations memory;
+    private final RequestReport report;
     private String title = "Unknown";
     private String resource = "";
     private String name = "";
@@ -84,7 +88,8 @@ final class S3Handler implements BlockingServer.Handler {
       this.exchange = exchange;
       reply = new S3Reply(exchange);
       memory = new Reservations(budgets, exchange::disconnect);
-      exchange.reportTo(memory);
+      report = new RequestReport(requests, exchange, memory, System::nanoTime);
+      exchange.reportTo(report);
     }
 
     void run() throws IOException {
@@ -99,6 +104,7 @@ final class S3Handler implements BlockingServer.Handler {
         LOG.error("{} of {} has failed, request {}", title, Printable.line(resource), reply.requestId(), bug);
         refuse(S3Error.INTERNAL_ERROR.because("The node's log has the reason. A write may have happened"));
       } finally {
+        report.onEnded(isBrokenOff);
         events.onFinished(title, isBrokenOff ? S3Error.INTERNAL_ERROR.status() : exchange.status(), System.nanoTime() - startNanos);
       }
     }
@@ -108,6 +114,7 @@ final class S3Handler implements BlockingServer.Handler {
       Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent())
           .map(found -> found.refinedBy(headers));
       title = call.map(S3Call::title).orElse(title);
+      report.onCall(title, target);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
       try {
         serve(call, target, headers);
@@ -164,6 +171,7 @@ final class S3Handler implements BlockingServer.Handler {
     }
 
     private RequestAccess admit(S3Target target, Map<String, String> form) {
+      report.onKey(target.bucket(), form.getOrDefault("key", ""));
       Authorization authorization = Authorization.ofForm(form);
       S3Keys.Key key = keyOf(authorization);
       signatures.verifyPolicy(form.get("policy"), authorization, key.secret());
@@ -173,6 +181,7 @@ final class S3Handler implements BlockingServer.Handler {
     private RequestAccess accessOf(S3Target target, Authorization authorization, S3Keys.Key key) {
       name = key.name();
       memory.logIn(name);
+      report.onIdentified(name);
       accessKeyId = authorization.accessKeyId();
       return new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
     }
@@ -192,7 +201,7 @@ final class S3Handler implements BlockingServer.Handler {
 
     private void audit(String refusedResource, S3Error error) {
       isAudited = true;
-      keys.onRefused(new S3Keys.Refusal(exchange.clientAddress(), name, accessKeyId, title, refusedResource, error.code()));
+      keys.onRefused(new S3Keys.Refusal(exchange.client().host(), name, accessKeyId, title, refusedResource, error.code()));
     }
   }
 }

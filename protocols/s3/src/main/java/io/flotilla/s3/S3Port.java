@@ -5,6 +5,7 @@ import io.flotilla.files.ObjectStore;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.s3.transport.BlockingServer;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.RequestListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
@@ -19,11 +20,12 @@ public final class S3Port implements Service {
   private final BlockingServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, BooleanSupplier admitsClients) {
+  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, RequestListener requests,
+      BooleanSupplier admitsClients) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.BLOCK + ".max-connections", settings::maxConnections, System::nanoTime);
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
-          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events), admitsClients);
+          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

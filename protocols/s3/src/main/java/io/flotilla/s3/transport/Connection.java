@@ -1,6 +1,7 @@
 package io.flotilla.s3.transport;
 
 import io.flotilla.port.Link;
+import io.flotilla.traffic.ClientAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -13,6 +14,7 @@ final class Connection {
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
   private final Link link;
+  private final ClientAddress client;
   private final BlockingServer.Handler handler;
   private final long silenceNanos;
   private final Inbox inbox;
@@ -23,6 +25,7 @@ final class Connection {
 
   Connection(Link link, Duration silenceTimeout, BlockingServer.Handler handler) {
     this.link = link;
+    this.client = ClientAddress.of(link.peer());
     this.handler = handler;
     silenceNanos = silenceTimeout.toNanos();
     inbox = new Inbox(link.channel());
@@ -53,7 +56,11 @@ final class Connection {
     return link.tlsSession().isPresent();
   }
 
-  InetSocketAddress peer() {
+  ClientAddress client() {
+    return client;
+  }
+
+  private InetSocketAddress peer() {
     return link.peer();
   }
 

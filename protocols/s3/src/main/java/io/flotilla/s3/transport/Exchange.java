@@ -3,6 +3,7 @@ package io.flotilla.s3.transport;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.flotilla.port.ResponseHead;
+import io.flotilla.traffic.ClientAddress;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -19,6 +20,8 @@ public final class Exchange {
   private final HttpRequest request;
   private final RequestReader reader;
   private final Outbox outbox;
+  private final long earlierBodyBytes;
+  private final long earlierSentBytes;
   private boolean owesContinue;
   private boolean keepsAlive;
   private int status;
@@ -28,6 +31,8 @@ public final class Exchange {
     this.request = request;
     this.reader = reader;
     this.outbox = outbox;
+    earlierBodyBytes = reader.bodyBytes();
+    earlierSentBytes = outbox.sentBytes();
     owesContinue = HttpUtil.is100ContinueExpected(request);
   }
 
@@ -54,8 +59,18 @@ public final class Exchange {
     return (connection.hasTls() ? "https://" : "http://") + headers().get("host", "");
   }
 
-  public String clientAddress() {
-    return connection.peer().getAddress().getHostAddress();
+  public ClientAddress client() {
+    return connection.client();
+  }
+
+  /** The size of the target, and of the body as far as it has been read. */
+  public long receivedBytes() {
+    return target().length() + reader.bodyBytes() - earlierBodyBytes;
+  }
+
+  /** The size of the response with its head, as far as it has been sent. */
+  public long sentBytes() {
+    return outbox.sentBytes() - earlierSentBytes;
   }
 
   /** The client has proved who it is, so new connections no longer displace this one. */
@@ -129,7 +144,7 @@ public final class Exchange {
     return status;
   }
 
-  boolean isAnswered() {
+  public boolean isAnswered() {
     return status != 0 && outbox.isComplete();
   }
 

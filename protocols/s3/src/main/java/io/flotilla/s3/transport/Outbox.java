@@ -26,6 +26,7 @@ final class Outbox extends OutputStream implements DirectOutput {
   /** Null between buffers. */
   private ByteBuf filling;
   private long missingBytes;
+  private long sentBytes;
   private int width = 1;
   private int lastWidth = 1;
   private boolean hasSent;
@@ -53,6 +54,11 @@ final class Outbox extends OutputStream implements DirectOutput {
   /** Whether a part of the current response is on its way. */
   boolean hasSent() {
     return hasSent;
+  }
+
+  /** Of all responses of the connection. */
+  long sentBytes() {
+    return sentBytes;
   }
 
   boolean isComplete() {
@@ -107,6 +113,7 @@ final class Outbox extends OutputStream implements DirectOutput {
     awaitSent();
     waits.onMoved(lastWriteBytes);
     lastWriteBytes = filling.readableBytes();
+    sentBytes += lastWriteBytes;
     lastWrite = channel.writeAndFlush(filling);
     lastWidth = width;
     filling = null;

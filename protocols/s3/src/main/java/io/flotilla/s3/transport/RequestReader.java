@@ -26,6 +26,7 @@ final class RequestReader implements AutoCloseable {
       new RequestDecoder(new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES), MAX_HEADERS);
   private ByteBuf content = Unpooled.EMPTY_BUFFER;
   private boolean isLastContent;
+  private long bodyBytes;
 
   RequestReader(Inbox inbox, long silenceNanos) {
     this.inbox = inbox;
@@ -38,6 +39,11 @@ final class RequestReader implements AutoCloseable {
     HttpRequest request = (HttpRequest) next();
     isLastContent = decoder.pollEmptyBody();
     return request;
+  }
+
+  /** Of all requests of the connection. */
+  long bodyBytes() {
+    return bodyBytes;
   }
 
   boolean isBodyRead() {
@@ -63,6 +69,7 @@ final class RequestReader implements AutoCloseable {
       dropContent();
       HttpContent next = (HttpContent) next();
       content = next.content();
+      bodyBytes += content.readableBytes();
       if (next.decoderResult().isFailure()) {
         throw new IOException("the chunks of Transfer-Encoding are malformed", next.decoderResult().cause());
       }
