@@ -25,15 +25,20 @@ export function sessions({ parameters }) {
 
 async function sessionList(from, chosen, linkWith) {
   const page = await get(`zookeeper/sessions?${query({ start: from, limit: PAGE_ITEMS })}`);
-  const row = ({ id, timeoutMillis, ephemerals, firstEphemeral }) => [
+  const row = ({ id, timeoutMillis, ephemerals, firstEphemeral, address }) => [
     html.a({ href: linkWith({ session: id }), 'aria-current': id === chosen && 'true' },
       html.span({ class: 'key', style: 'white-space: nowrap' }, id)),
+    addressText(address),
     ephemerals === 0 ? marked('quiet', 'none')
       : [znodeLink(firstEphemeral), ephemerals > 1 && ` and ${count(ephemerals - 1)} more`],
     duration(timeoutMillis)];
-  return [table(['Session', 'Ephemeral znodes', numeric('Timeout')], page.sessions.map(row),
+  return [table(['Session', 'Address', 'Ephemeral znodes', numeric('Timeout')], page.sessions.map(row),
     empty(from ? 'No more sessions' : 'No sessions')),
   page.next && html.p(html.a({ href: linkWith({ from: page.next }) }, 'Next page'))];
+}
+
+function addressText(address) {
+  return address ? html.span({ style: 'white-space: nowrap' }, address) : marked('quiet', 'unknown');
 }
 
 async function sessionCard(session, start, linkWith) {
@@ -41,7 +46,8 @@ async function sessionCard(session, start, linkWith) {
   const found = await get(`zookeeper/sessions/${encodeURIComponent(session)}?${query({ start, limit: PAGE_ITEMS })}`)
     .catch(unlessMissing);
   if (!found) return card({ title }, empty('This session has ended, or has never existed'));
-  return card({ title }, facts({ Timeout: duration(found.timeoutMillis), 'Ephemeral znodes': count(found.ephemerals) }),
+  return card({ title }, facts({ Timeout: duration(found.timeoutMillis), 'Ephemeral znodes': count(found.ephemerals),
+    Address: addressText(found.address), ...(found.node && { Node: found.node }) }),
     table(['Path'], found.paths.map(path => [znodeLink(path)])),
     found.next && html.p(html.a({ href: linkWith({ session, start: found.next }) }, 'Next znodes')));
 }

@@ -249,6 +249,8 @@ components:
         timeoutMillis: {type: integer}
         ephemerals: {type: integer, description: The number of its ephemeral znodes.}
         firstEphemeral: {type: [string, 'null'], description: The first of their paths.}
+        address: {type: [string, 'null'], description: "The client's `host:port`. Null if no node reports a connection."}
+        node: {type: [string, 'null'], description: The node that the client is connected to.}
     ZooKeeperSession:
       type: object
       required: [id, timeoutMillis, ephemerals, paths, next]
@@ -256,5 +258,7 @@ components:
         id: {$ref: '#/components/schemas/ZooKeeperNumber'}
         timeoutMillis: {type: integer}
         ephemerals: {type: integer, description: The number of its ephemeral znodes.}
+        address: {type: [string, 'null'], description: "The client's `host:port`. Null if no node reports a connection."}
+        node: {type: [string, 'null'], description: The node that the client is connected to.}
         paths: {type: array, items: {type: string}, description: 'A page of them, in order.'}
         next: {type: [string, 'null'], description: The `start` of the next page. Null on the last one.}

@@ -92,7 +92,7 @@ class ServicesConsoleTest {
     browser.press("leader");
     browser.awaitText("<b>host-1</b>");
     browser.press(id);
-    browser.awaitText("Session %s Timeout 40 s Ephemeral znodes 2".formatted(id));
+    browser.awaitText("Session %s Timeout 40 s Ephemeral znodes 2 Address 127.0.0.1:".formatted(id));
     browser.check("zookeeper-sessions");
     browser.press("/shop/leader");
     browser.awaitText("/shop/leader ephemeral");

@@ -159,9 +159,12 @@ class BrowseRoutesTest {
           .isEqualTo(sessions.stream().map(BrowseRoutesTest::idOf).toList());
       assertThat(get(own, "sessions").get("sessions")).hasSize(100);
       assertThat(get(own, "sessions?start=0x1A&limit=1")).isEqualTo(
-          json("{'sessions':[{'id':'0x1a','timeoutMillis':6000,'ephemerals':2,'firstEphemeral':'/a'}],'next':'0x1b'}"));
+          json("{'sessions':[{'id':'0x1a','timeoutMillis':6000,'ephemerals':2,'firstEphemeral':'/a',"
+              + "'address':'10.0.0.9:4711','node':'n4'}],'next':'0x1b'}"));
       assertThat(get(own, "sessions/0x1a")).isEqualTo(
-          json("{'id':'0x1a','timeoutMillis':6000,'ephemerals':2,'paths':['/a','/b'],'next':null}"));
+          json("{'id':'0x1a','timeoutMillis':6000,'ephemerals':2,'paths':['/a','/b'],'next':null,"
+              + "'address':'10.0.0.9:4711','node':'n4'}"));
+      assertThat(get(own, "sessions/0x1b").get("address").isNull()).isTrue();
     }
   }
 

@@ -10,6 +10,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.Level;
 import io.flotilla.zookeeper.PortDirectory;
+import io.flotilla.zookeeper.gateway.SessionClient;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.Caller;
@@ -21,6 +22,7 @@ import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Jute;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -57,6 +59,12 @@ final class LocalTree implements GroupClient {
         new PortDirectory.OfNode("n2", false, Optional.empty()),
         new PortDirectory.OfNode("n3", true, Optional.empty()),
         new PortDirectory.OfNode("n4", true, Optional.of("[fd00::4]:2182"))));
+  }
+
+  /** Only the session 0x1a has a connection. */
+  CompletionStage<Map<Long, SessionClient>> clients(List<Long> sessionIds) {
+    return CompletableFuture.completedFuture(
+        sessionIds.contains(0x1aL) ? Map.of(0x1aL, new SessionClient(0x1a, 1, "n4", "10.0.0.9:4711")) : Map.of());
   }
 
   @Override

@@ -184,7 +184,7 @@ final class TestServer implements AutoCloseable {
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
-        new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports).routes(),
+        new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, tree::clients).routes(),
         new EtcdRoutes(NO_GROUPS, directory).routes(),
         new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run)
         .routes(),

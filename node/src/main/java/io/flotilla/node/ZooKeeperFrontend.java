@@ -17,6 +17,7 @@ import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.PortDirectory;
+import io.flotilla.zookeeper.SessionDirectory;
 import io.flotilla.zookeeper.ZooKeeperService;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -83,22 +84,26 @@ final class ZooKeeperFrontend implements ServiceFrontend {
 
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
-    List<Route> routes = new ArrayList<>();
-    routes.addAll(browseRoutes(node));
+    TreeGauges gauges = new TreeGauges(metrics, node.groups());
+    return settings.map(on -> startWithPort(on, node, metrics, http, gauges))
+        .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes(node, http, Optional.empty()), gauges));
+  }
+
+  private List<Route> routes(NodeContext node, HttpContext http, Optional<Gateway> gateway) {
+    List<Route> routes = new ArrayList<>(browseRoutes(node, gateway));
     routes.addAll(new ImportRoutes(new TreeClient(node.groups(), node.time()), node.directory(), znodeLimits, containerDelay,
         http.bodies(), node.system().dispatchers().lookup(DispatcherSelector.blocking())).routes());
-    TreeGauges gauges = new TreeGauges(metrics, node.groups());
-    return settings.map(on -> startWithPort(on, node, metrics, routes, gauges))
-        .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes, gauges));
+    return routes;
   }
 
-  private List<Route> browseRoutes(NodeContext node) {
+  private List<Route> browseRoutes(NodeContext node, Optional<Gateway> gateway) {
     PortDirectory ports = PortDirectory.start(node, settings.map(ZooKeeperSettings::port)
         .map(port -> AdvertisedAddresses.ofPort(port.host(), port.port(), node.self())));
-    return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll).routes();
+    return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll,
+        SessionDirectory.start(node, gateway)::find).routes();
   }
 
-  private static Started startWithPort(ZooKeeperSettings settings, NodeContext node, MeterRegistry registry, List<Route> routes,
+  private Started startWithPort(ZooKeeperSettings settings, NodeContext node, MeterRegistry registry, HttpContext http,
       TreeGauges treeGauges) {
     if (settings.gateway().requiresAuthentication() && !settings.port().canAuthenticate()) {
       LOG.warn("Access control is on, so ZooKeeper's port refuses every client until {}.sasl-users or {}.client-ca is set",
@@ -109,6 +114,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     ZooKeeperService service =
         ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), latencies, TreeStateMachine.Limits.USUAL);
     Gateway gateway = service.gateway().orElseThrow();
+    List<Route> routes = routes(node, http, service.gateway());
     ServerStates states = new ServerStates(node, gateway, latencies);
     var server = new FourLetterWords.Server(node.self().id(), BuildInfo.version(), BuildInfo.time());
     ZooKeeperPort port = new ZooKeeperPort(settings.port(), EventLoops.of(node.system()), gateway,

@@ -1,6 +1,7 @@
 package io.flotilla.http.zookeeper;
 
 import io.flotilla.zookeeper.PortDirectory;
+import io.flotilla.zookeeper.gateway.SessionClient;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.tree.ZnodeKind;
 import io.flotilla.zookeeper.wire.Acl;
@@ -32,11 +33,13 @@ final class BrowseJson {
 
   private record Children(List<Child> children, Optional<String> next) {}
 
-  private record ListedSession(String id, int timeoutMillis, int ephemerals, Optional<String> firstEphemeral) {}
+  private record ListedSession(String id, int timeoutMillis, int ephemerals, Optional<String> firstEphemeral,
+      Optional<String> address, Optional<String> node) {}
 
   private record Sessions(List<ListedSession> sessions, Optional<String> next) {}
 
-  private record Session(String id, int timeoutMillis, int ephemerals, List<String> paths, Optional<String> next) {}
+  private record Session(String id, int timeoutMillis, int ephemerals, List<String> paths, Optional<String> next,
+      Optional<String> address, Optional<String> node) {}
 
   private BrowseJson() {}
 
@@ -75,14 +78,18 @@ final class BrowseJson {
         page.next());
   }
 
-  static Object sessions(TreeReply.SessionPage page) {
-    return new Sessions(page.sessions().stream()
-        .map(each -> new ListedSession(hex(each.id()), each.timeoutMillis(), each.ephemerals(), each.firstEphemeral())).toList(),
-        page.next().map(BrowseJson::hex));
+  static Object sessions(TreeReply.SessionPage page, Map<Long, SessionClient> clients) {
+    return new Sessions(page.sessions().stream().map(each -> {
+      Optional<SessionClient> client = Optional.ofNullable(clients.get(each.id()));
+      return new ListedSession(hex(each.id()), each.timeoutMillis(), each.ephemerals(), each.firstEphemeral(),
+          client.map(SessionClient::address), client.map(SessionClient::node));
+    }).toList(), page.next().map(BrowseJson::hex));
   }
 
-  static Object session(long id, TreeReply.EphemeralPage page) {
-    return new Session(hex(id), page.timeoutMillis(), page.ephemerals(), page.paths(), page.next());
+  static Object session(long id, TreeReply.EphemeralPage page, Map<Long, SessionClient> clients) {
+    Optional<SessionClient> client = Optional.ofNullable(clients.get(id));
+    return new Session(hex(id), page.timeoutMillis(), page.ephemerals(), page.paths(), page.next(),
+        client.map(SessionClient::address), client.map(SessionClient::node));
   }
 
   private static String nameOf(ZnodeKind kind) {

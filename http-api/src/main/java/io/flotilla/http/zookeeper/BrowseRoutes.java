@@ -9,6 +9,7 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.PortDirectory;
+import io.flotilla.zookeeper.gateway.SessionClient;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
 import io.flotilla.zookeeper.tree.Paths;
@@ -16,6 +17,8 @@ import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,12 +34,15 @@ public final class BrowseRoutes {
   private final TreeClient tree;
   private final ClusterDirectory directory;
   private final Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports;
+  private final Function<List<Long>, CompletionStage<Map<Long, SessionClient>>> clients;
 
   public BrowseRoutes(TreeClient tree, ClusterDirectory directory,
-      Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports) {
+      Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports,
+      Function<List<Long>, CompletionStage<Map<Long, SessionClient>>> clients) {
     this.tree = tree;
     this.directory = directory;
     this.ports = ports;
+    this.clients = clients;
   }
 
   public List<Route> routes() {
@@ -84,27 +90,34 @@ public final class BrowseRoutes {
   private CompletionStage<Response> sessions(Call call) {
     QueryParameters query = call.query("start", "limit");
     long start = query.string("start").map(text -> sessionId("query parameter start", text)).orElse(0L);
-    return ask(call, new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
-        page -> Answers.json(BrowseJson.sessions(page)));
+    return askThen(call, new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
+        page -> clients.apply(page.sessions().stream().map(session -> session.id()).toList())
+            .thenApply(found -> Answers.json(BrowseJson.sessions(page, found))));
   }
 
   private CompletionStage<Response> session(Call call) {
     QueryParameters query = call.query("start", "limit");
     long id = sessionId("session", call.text("session"));
-    return ask(call, new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
-        "session " + BrowseJson.hex(id), TreeReply.EphemeralPage.class, page -> Answers.json(BrowseJson.session(id, page)));
+    return askThen(call, new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
+        "session " + BrowseJson.hex(id), TreeReply.EphemeralPage.class,
+        page -> clients.apply(List.of(id)).thenApply(found -> Answers.json(BrowseJson.session(id, page, found))));
   }
 
   /** {@code subject} names what may not exist. */
   private <R extends TreeReply> CompletionStage<Response> ask(Call call, TreeQuery query, String subject, Class<R> expected,
       Function<R, Response> answer) {
+    return askThen(call, query, subject, expected, answer.andThen(CompletableFuture::completedFuture));
+  }
+
+  private <R extends TreeReply> CompletionStage<Response> askThen(Call call, TreeQuery query, String subject,
+      Class<R> expected, Function<R, CompletionStage<Response>> answer) {
     TreeGroup.require(directory);
-    return tree.ask(query, LIMIT).thenApply(outcome -> switch (outcome) {
+    return tree.ask(query, LIMIT).thenCompose(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.NotFound _) ->
-          Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist"));
-      case TreeOutcome.Replied(var reply) -> call.reads().counted(answer.apply(expected.cast(reply)));
+          throw Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist").refused();
+      case TreeOutcome.Replied(var reply) -> answer.apply(expected.cast(reply)).thenApply(call.reads()::counted);
       case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
-          Answers.problem(Problem.unavailable("the group %s has not responded in time".formatted(TreeClient.GROUP), 1));
+          throw Problem.unavailable("the group %s has not responded in time".formatted(TreeClient.GROUP), 1).refused();
     });
   }
 

@@ -5,7 +5,9 @@ import io.flotilla.port.budget.User;
 import io.flotilla.zookeeper.wire.Identity;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Serves the connections of one node. Thread-safe. */
@@ -63,6 +65,11 @@ public final class Gateway {
   /** Reports that the node has closed the socket. Its waiting requests are dropped. */
   public void closed(ClientSocket socket) {
     actor.tell(new GatewayActor.Closed(socket));
+  }
+
+  /** Finds this node's clients that have one of the sessions. {@code answer} runs in the gateway's actor. */
+  public void findClients(List<Long> sessionIds, Consumer<List<SessionClient>> answer) {
+    actor.tell(new GatewayActor.ListClients(Set.copyOf(sessionIds), answer));
   }
 
   public Status status() {

@@ -2,14 +2,17 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
@@ -32,6 +35,8 @@ final class GatewayActor implements TreeCalls {
 
   record Closed(ClientSocket socket) implements Command {}
 
+  record ListClients(Set<Long> sessionIds, Consumer<List<SessionClient>> answer) implements Command {}
+
   private record TreeAnswered(TreeOutcome outcome, Consumer<TreeOutcome> handler) implements Command {}
 
   private record Deferred(Runnable task) implements Command {}
@@ -42,6 +47,7 @@ final class GatewayActor implements TreeCalls {
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
+  private final String nodeId;
   private final TreeClient tree;
   private final GatewayContext gatewayContext;
   private final Consumer<Gateway.Status> status;
@@ -52,6 +58,7 @@ final class GatewayActor implements TreeCalls {
     this.context = context;
     this.timers = timers;
     this.status = status;
+    nodeId = node.self().id();
     tree = new TreeClient(node.groups(), node.time());
     gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
         events, node.requests(), task -> context.getSelf().tell(new Deferred(task)));
@@ -85,6 +92,7 @@ final class GatewayActor implements TreeCalls {
       case Drained(var socket)                    -> find(socket).ifPresent(Connection::onDrained);
       case Disconnected(var socket)               -> find(socket).ifPresent(Connection::onDisconnected);
       case Closed(var socket)                     -> Optional.ofNullable(connections.remove(socket)).ifPresent(Connection::onClosed);
+      case ListClients(var ids, var answer)       -> answer.accept(clientsOf(ids));
       case TreeAnswered(var outcome, var handler) -> handler.accept(outcome);
       case Deferred(var task)                     -> task.run();
       case Tick _                                 -> onTick();
@@ -110,6 +118,17 @@ final class GatewayActor implements TreeCalls {
       gatewayContext.feed.maybeAsk();
     }
     status.accept(new Gateway.Status(connections.size(), gatewayContext.subscriptions.count(), gatewayContext.feed.lag()));
+  }
+
+  private List<SessionClient> clientsOf(Set<Long> sessionIds) {
+    List<SessionClient> clients = new ArrayList<>();
+    connections.forEach((socket, connection) -> {
+      Attachment session = connection.attachment();
+      if (connection.isOpen() && sessionIds.contains(session.sessionId())) {
+        clients.add(new SessionClient(session.sessionId(), session.epoch(), nodeId, socket.address().hostAndPort()));
+      }
+    });
+    return clients;
   }
 
   private Optional<Connection> find(ClientSocket socket) {
