@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A client on grpc-java that sends any bytes. A response or an error is returned as JSON. */
-final class GrpcClient implements AutoCloseable {
+public final class GrpcClient implements AutoCloseable {
   private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
     @Override
     public InputStream stream(byte[] message) {
@@ -39,7 +39,7 @@ final class GrpcClient implements AutoCloseable {
   };
 
   /** One call. It reads a response only when the test asks for it. */
-  static final class OpenCall {
+  public static final class OpenCall {
     private final ClientCall<byte[], byte[]> call;
     private final BlockingQueue<JsonNode> responses = new LinkedBlockingQueue<>();
     private final Method method;
@@ -61,7 +61,7 @@ final class GrpcClient implements AutoCloseable {
       }, headers);
     }
 
-    OpenCall send(String json) {
+    public OpenCall send(String json) {
       return send(Messages.encode(method, json));
     }
 
@@ -78,7 +78,7 @@ final class GrpcClient implements AutoCloseable {
       return this;
     }
 
-    JsonNode next() {
+    public JsonNode next() {
       return next(Await.LIMIT).orElseThrow(() -> new AssertionError("no response of " + method));
     }
 
@@ -102,7 +102,7 @@ final class GrpcClient implements AutoCloseable {
       }
     }
 
-    void cancel() {
+    public void cancel() {
       call.cancel("the test is done", null);
     }
   }
@@ -110,7 +110,7 @@ final class GrpcClient implements AutoCloseable {
   private final ManagedChannel channel;
   private CallOptions options = CallOptions.DEFAULT;
 
-  GrpcClient(int port) {
+  public GrpcClient(int port) {
     channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().flowControlWindow(64 * 1024)
         .maxInboundMessageSize(Integer.MAX_VALUE).build();
   }
@@ -120,7 +120,7 @@ final class GrpcClient implements AutoCloseable {
   }
 
   /** {@code headers} has names and values. */
-  OpenCall open(Method method, String... headers) {
+  public OpenCall open(Method method, String... headers) {
     Metadata metadata = new Metadata();
     for (int i = 0; i < headers.length; i += 2) {
       metadata.put(Metadata.Key.of(headers[i], Metadata.ASCII_STRING_MARSHALLER), headers[i + 1]);
@@ -130,7 +130,7 @@ final class GrpcClient implements AutoCloseable {
     return new OpenCall(channel.newCall(descriptor, options), method, metadata);
   }
 
-  JsonNode call(Method method, String json, String... headers) {
+  public JsonNode call(Method method, String json, String... headers) {
     return open(method, headers).send(json).next();
   }
 

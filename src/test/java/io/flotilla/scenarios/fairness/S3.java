@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 record S3(Http http) implements Protocol {
   private static final Duration VALID = Duration.ofHours(1);
 
-  private String target(Login user, boolean writes, Object key) {
+  String target(Login user, boolean writes, Object key) {
     try (S3Presigner presigner = S3Presigner.builder().endpointOverride(URI.create("http://127.0.0.1:" + http.port()))
         .region(Region.US_EAST_1).serviceConfiguration(S3Configuration.builder().pathStyleAccessEnabled(true).build())
         .credentialsProvider(StaticCredentialsProvider.create(user.s3Key())).build()) {

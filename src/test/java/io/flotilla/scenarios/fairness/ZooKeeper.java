@@ -50,7 +50,7 @@ record ZooKeeper(int port) implements Protocol {
   }
 
   /** Expects a success, and returns the body of the answer. */
-  private static ByteBuffer call(Socket socket, int opcode, Record... body) throws IOException {
+  static ByteBuffer call(Socket socket, int opcode, Record... body) throws IOException {
     ByteBuffer answer = exchange(socket, request(opcode, body)).position(ERROR_OFFSET);
     assertThat(answer.getInt()).as("the error of opcode %d", opcode).isZero();
     return answer;
@@ -62,7 +62,7 @@ record ZooKeeper(int port) implements Protocol {
     return socket;
   }
 
-  private Socket session(Crowd crowd, Login user) throws IOException {
+  Socket session(Crowd crowd, Login user) throws IOException {
     Socket socket = session(crowd);
     SaslClient sasl = Sasl.createSaslClient(new String[] {"DIGEST-MD5"}, user.name(), "zookeeper", "zk-sasl-md5", Map.of(),
         questions -> Arrays.stream(questions).forEach(question -> answer(question, user)));
