@@ -50,6 +50,7 @@ class RequestReportTest {
       POST   | /v1/locks/l?wait=1s                  | WAITING | /v1/locks/{name}                 | l
       GET    | /v1/watch?lock=l&wait=secret         | WAITING | /v1/watch                        | l
       DELETE | /v1/access/secret/tokens/secret      | WAITING | /v1/access/{name}/tokens/{token} | ''
+      POST   | /v1/tables/t/sweep                   | WAITING | /v1/tables/{table}/sweep         | t/
       POST   | /v1/reclaim                          | WAITING | /v1/reclaim                      | ''
       """)
   void aRequestIsReportedOnceWithItsKey(String method, String target, Kind kind, String template, String key) {
