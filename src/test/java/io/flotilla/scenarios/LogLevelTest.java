@@ -35,7 +35,8 @@ class LogLevelTest {
       assertThat(partly.out()).contains("n3: configured level info", "org.apache.pekko: debug until");
       awaitLine("DEBUG o.a.p");
 
-      Cli.until(result -> result.status() == 0, folder, "log-level", "set", "error", "--for", "1s");
+      Cli.until(result -> result.status() == 0, folder, "log-level", "set", "error", "--for", "1s",
+          "--endpoint", cluster.url("n3").toString());
       awaitLine("The temporary log level of 'all' has ended");
       Cli.until(result -> result.out().contains("pekko: debug") && !result.out().contains("all:"), folder, "log-level");
       Cli.until(result -> result.out().contains("no changes"), folder, "log-level", "reset");
