@@ -26,13 +26,12 @@ export function sessions({ parameters }) {
 async function sessionList(from, chosen, linkWith) {
   const page = await get(`zookeeper/sessions?${query({ start: from, limit: PAGE_ITEMS })}`);
   const row = ({ id, timeoutMillis, ephemerals, firstEphemeral, address }) => [
-    html.a({ href: linkWith({ session: id }), 'aria-current': id === chosen && 'true' },
-      html.span({ class: 'key', style: 'white-space: nowrap' }, id)),
-    addressText(address),
+    [html.a({ href: linkWith({ session: id }), 'aria-current': id === chosen && 'true' },
+      html.span({ class: 'key', style: 'white-space: nowrap' }, id)), html.div(addressText(address))],
     ephemerals === 0 ? marked('quiet', 'none')
       : [znodeLink(firstEphemeral), ephemerals > 1 && ` and ${count(ephemerals - 1)} more`],
     duration(timeoutMillis)];
-  return [table(['Session', 'Address', 'Ephemeral znodes', numeric('Timeout')], page.sessions.map(row),
+  return [table(['Session and address', 'Ephemeral znodes', numeric('Timeout')], page.sessions.map(row),
     empty(from ? 'No more sessions' : 'No sessions')),
   page.next && html.p(html.a({ href: linkWith({ from: page.next }) }, 'Next page'))];
 }
