@@ -18,6 +18,13 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionLimit {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
+  /** A limit that varies. */
+  @FunctionalInterface
+  public interface Room {
+    /** Gets the number of connections after each change. Returns how many of them may stay, or a larger number. */
+    int forConnections(int open);
+  }
+
   /** The place of one connection. */
   public final class Place {
     private final InetSocketAddress peer;
@@ -56,7 +63,7 @@ public final class ConnectionLimit {
   }
 
   private final String setting;
-  private final IntSupplier max;
+  private final Room room;
   private final LongSupplier nanos;
   private final Predicate<InetAddress> isFavoured;
   /** Oldest first. */
@@ -69,10 +76,18 @@ public final class ConnectionLimit {
     this(setting, max, nanos, _ -> false);
   }
 
+  public ConnectionLimit(String setting, Room room, LongSupplier nanos) {
+    this(setting, room, nanos, _ -> false);
+  }
+
   /** A connection from a favoured machine displaces the newest one from another machine, even if that is in use. */
   ConnectionLimit(String setting, IntSupplier max, LongSupplier nanos, Predicate<InetAddress> isFavoured) {
+    this(setting, _ -> max.getAsInt(), nanos, isFavoured);
+  }
+
+  private ConnectionLimit(String setting, Room room, LongSupplier nanos, Predicate<InetAddress> isFavoured) {
     this.setting = setting;
-    this.max = max;
+    this.room = room;
     this.nanos = nanos;
     this.isFavoured = isFavoured;
   }
@@ -82,7 +97,7 @@ public final class ConnectionLimit {
     Place place = new Place(peer, close);
     all.add(place);
     maybeUnused.add(place);
-    int limit = max.getAsInt();
+    int limit = room.forConnections(all.size());
     if (all.size() > limit) {
       LOG.warn("The limit of {} connections is reached ({}), so idle or new ones are closed", limit, setting);
       evict(victimOf(place));
@@ -121,5 +136,6 @@ public final class ConnectionLimit {
   private synchronized void remove(Place place) {
     all.remove(place);
     maybeUnused.remove(place);
+    var _ = room.forConnections(all.size());
   }
 }

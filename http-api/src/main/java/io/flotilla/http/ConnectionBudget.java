@@ -1,50 +1,45 @@
 package io.flotilla.http;
 
-import io.flotilla.os.OpenFiles;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.ConnectionPool.Claim;
+import io.flotilla.net.Memory;
+import io.flotilla.net.Quota;
+import io.flotilla.port.ServerTls;
+import io.flotilla.port.TcpServer;
 import io.flotilla.settings.SettingsReader;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * How many connections the REST API keeps open. They fit the heap and the limit of open files.
+ * How many connections the REST API keeps open. They fit the node's pool and the limit of open files.
  *
- * @param served connections that have sent a request
- * @param watchers requests that wait for changes
+ * @param served connections that are not those of watchers
+ * @param watchers requests that wait for changes, each with its connection
+ * @param maxFiles for both together
  * @param spare connections beyond those, which have sent no request yet, serve one probe, or are about to get a 503
  */
-public record ConnectionBudget(int served, int watchers, int spare) {
+public record ConnectionBudget(Quota served, Quota watchers, int maxFiles, int spare) {
   public static final String MAX_CONNECTIONS = "flotilla.http.max-connections";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ConnectionBudget.class);
+  /** The unread metrics of the probes at a full port. */
+  static final Memory PROBES = Memory.ofKibibytes(64, 16).times(TcpServer.SPARE_CONNECTIONS);
+
+  /** Its objects, a small request or response, and one write. */
+  private static final Memory CONNECTION = Memory.ofKibibytes(40, 16);
+  private static final Memory SPARE_CONNECTION = Memory.ofKibibytes(20, 0);
   private static final String MAX_WATCHERS = "flotilla.http.max-watchers";
   private static final int MAX = 1_000_000;
   private static final int MAX_SPARE = 1024;
-  private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
-  /** The buffers of TLS are three times as large as all the rest. */
-  private static final int TLS_FACTOR = 4;
   private static final int SPARE_PART = 5;
-  /** A few clients with connection pools can use up a lower limit. */
-  private static final int FEW_CONNECTIONS = 100;
 
   /** Reads the wanted numbers, and lowers them if the port's {@code share} of the files is too small. */
-  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files, int share) {
-    int byHeap = Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION / (hasTls ? TLS_FACTOR : 1), 2, MAX / 2);
-    int served = reader.isAuto(MAX_CONNECTIONS) ? byHeap : reader.integer(MAX_CONNECTIONS, 1, MAX);
-    if (reader.isAuto(MAX_CONNECTIONS) && served < FEW_CONNECTIONS) {
-      LOG.warn("The heap allows only {} HTTP connections, because all enabled ports share it. Raise -Xmx, or set {}",
-          served, MAX_CONNECTIONS);
-    }
-    int watchers = reader.isAuto(MAX_WATCHERS) ? 2 * byHeap : reader.integer(MAX_WATCHERS, 1, MAX);
-    int spare = Math.min(Math.min(byHeap / 2, MAX_SPARE), share / SPARE_PART);
-    int room = share - spare;
-    if (served + watchers <= room) {
-      return new ConnectionBudget(served, watchers, spare);
-    }
-    int fewer = Math.min(served, Math.max(room / 2, room - watchers));
-    boolean isAuto = reader.isAuto(MAX_CONNECTIONS) && reader.isAuto(MAX_WATCHERS);
-    LOG.atLevel(OpenFiles.severityOfShortage(isAuto, fewer)).log(
-        "The open-file limit of {} (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
-        files.limit(), fewer, room - fewer, served, watchers);
-    return new ConnectionBudget(fewer, room - fewer, spare);
+  static ConnectionBudget from(SettingsReader reader, boolean hasTls, ConnectionPool pool, int share) {
+    Memory tls = ServerTls.memoryIf(hasTls);
+    Claim served = Claim.read(reader, MAX_CONNECTIONS, MAX, CONNECTION.plus(tls));
+    Claim watchers = Claim.read(reader, MAX_WATCHERS, MAX, CONNECTION.plus(tls));
+    int spare = pool.setAside(SPARE_CONNECTION.plus(tls), ConnectionPool.MINIMUM_FRACTION, TcpServer.SPARE_CONNECTIONS,
+        Math.min(MAX_SPARE, share / SPARE_PART));
+    int files = share - spare;
+    // Watchers stay for hours, so they must leave files for other requests.
+    int keptFiles = Math.min(pool.wantedBy(served), files / 2);
+    return new ConnectionBudget(pool.newQuota(served, files), pool.newQuota(watchers, files - keptFiles), files, spare);
   }
 }

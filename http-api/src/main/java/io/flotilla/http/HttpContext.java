@@ -16,7 +16,7 @@ public record HttpContext(HttpSettings settings, FairBudget budget, Bodies bodie
   public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load, LongSupplier clock) {
     FairBudget budget = new FairBudget(settings.maxRequestBytesInFlight(), CallMemory.SMALL_BYTES, clock);
     return new HttpContext(settings, budget, new Bodies(settings, system.executionContext()),
-        new Watchers(settings.maxWatchers()), load, system);
+        new Watchers(new Places(settings.connections())), load, system);
   }
 
   public LineAnswer lineAnswer(Call call, int lines) {

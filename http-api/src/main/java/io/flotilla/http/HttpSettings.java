@@ -3,7 +3,8 @@ package io.flotilla.http;
 import com.typesafe.config.Config;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.net.AdvertisedUrl;
-import io.flotilla.net.ConnectionMemory;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.s3.S3Settings;
@@ -25,9 +26,6 @@ import java.util.function.Predicate;
  * @param host to bind to
  * @param port to bind to; 0: any free port
  * @param advertisedUrl at which clients reach this server, without a path; empty: it follows from the host and the port
- * @param maxConnections served at a time; further connections get a 503
- * @param maxWatchers requests that wait for changes, in addition to {@code maxConnections}
- * @param spareConnections further connections, which have sent no request yet or are about to get a 503
  * @param maxRequestBytesInFlight bytes of request bodies and large responses in memory, over all connections
  * @param maxValueBytes largest value, {@code flotilla.kv.max-value-size}
  * @param maxBatchBytes largest body of a batch
@@ -36,8 +34,8 @@ import java.util.function.Predicate;
  * @param cachedPrefixes near-caches may hold the keys that begin with one of these
  * @param controlsAccess whether requests need a name, {@code flotilla.access}
  */
-public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, int maxConnections, int maxWatchers,
-    int spareConnections, long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
+public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, ConnectionBudget connections,
+    long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
     Optional<TlsSettings> tls, List<String> cachedPrefixes, boolean controlsAccess, ProtocolSettings protocol) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
@@ -55,26 +53,17 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
    *
    * @throws IllegalArgumentException with the key, its value and the valid range
    */
-  public static HttpSettings from(Config root) {
-    return from(root, ProcessLimits.ofProcess());
-  }
-
-  /** The same for a process with these limits. */
-  public static HttpSettings from(Config root, ProcessLimits limits) {
+  public static HttpSettings from(Config root, ProcessLimits limits, ConnectionPool pool) {
     SettingsReader reader = SettingsReader.of(root);
     long maxValueBytes = reader.size("flotilla.kv.max-value-size", MIN_VALUE_LIMIT_BYTES, MAX_BODY_BYTES);
     long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
-    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), ConnectionMemory.countedHeapBytes(root, limits),
-        limits.files(), filesOfEachHttpPort(root, limits));
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
         AdvertisedUrl.read(reader, ADVERTISED_URL),
-        connections.served(),
-        connections.watchers(),
-        connections.spare(),
+        ConnectionBudget.from(reader, tls.isPresent(), pool, filesOfEachHttpPort(root, limits)),
         reader.isAuto("flotilla.http.max-request-bytes-in-flight")
             ? Math.max(largestBody, limits.heapBytes() / HEAP_SHARE - largestBody) // The last body may exceed the limit.
             : reader.size("flotilla.http.max-request-bytes-in-flight", largestBody, Long.MAX_VALUE),
@@ -85,6 +74,11 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         reader.prefixes("flotilla.http.cached-prefixes"),
         controlsAccess(root),
         ProtocolSettings.from(reader));
+  }
+
+  /** The port's default budgets: one for bodies, as much again for pages of events, and the probes. */
+  public static Memory fixedMemory(ProcessLimits limits) {
+    return new Memory(2 * limits.heapBytes() / HEAP_SHARE, 0).plus(ConnectionBudget.PROBES);
   }
 
   /** What {@code flotilla.access} comes to. It holds for the ports of ZooKeeper and etcd too. */

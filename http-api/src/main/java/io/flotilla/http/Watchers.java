@@ -5,39 +5,40 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
 public final class Watchers {
-  private final int max;
-  private final Semaphore free;
+  private final Places places;
   private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
   private volatile boolean isStopping;
 
-  public Watchers(int max) {
-    this.max = max;
-    this.free = new Semaphore(max);
+  public Watchers(Places places) {
+    this.places = places;
+  }
+
+  public Places places() {
+    return places;
   }
 
   public int count() {
-    return max - free.availablePermits();
+    return places.watchers();
   }
 
   /** Refuses the request (503) if the limit is reached. */
   public void checkRoom() {
-    if (free.availablePermits() == 0) {
+    if (!places.hasRoomForWatcher()) {
       throw overloaded();
     }
   }
 
   private RefusedException overloaded() {
-    return Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(max), 1).refused();
+    return Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(count()), 1).refused();
   }
 
   /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
   public <T> CompletionStage<T> await(Supplier<CompletionStage<T>> wait, T otherwise) {
-    if (isStopping || !free.tryAcquire()) {
+    if (isStopping || !places.tryAddWatcher()) {
       return CompletableFuture.completedFuture(otherwise);
     }
     CompletableFuture<T> result = wait.get().toCompletableFuture().copy();
@@ -45,13 +46,13 @@ public final class Watchers {
     enders.add(ender);
     return result.whenComplete((_, _) -> {
       enders.remove(ender);
-      free.release();
+      places.removeWatcher();
     });
   }
 
   /** Counts a stream from now until it is closed. Refuses the request (503) if the limit is reached. */
   public Pieces stream(Pieces events) {
-    if (!free.tryAcquire()) {
+    if (!places.tryAddWatcher()) {
       throw overloaded();
     }
     CountedStream stream = new CountedStream(events);
@@ -90,7 +91,7 @@ public final class Watchers {
     @Override
     public void close() {
       enders.remove(this);
-      free.release();
+      places.removeWatcher();
       events.close();
     }
   }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -19,9 +22,13 @@ class HttpSettingsTest {
         .withFallback(ConfigFactory.parseResources("reference.conf"));
   }
 
+  private static HttpSettings read(String text) {
+    return HttpSettings.from(config(text), ProcessLimits.ofProcess(), new ConnectionPool(new Memory(256 << 20, 256 << 20)));
+  }
+
   @Test
   void defaultsAreValid() {
-    HttpSettings settings = HttpSettings.from(config(""));
+    HttpSettings settings = read("");
 
     assertThat(settings.host()).isEqualTo("127.0.0.1");
     assertThat(settings.maxValueBytes()).isEqualTo(1 << 20);
@@ -50,7 +57,7 @@ class HttpSettingsTest {
       "flotilla.http.body-timeout | soon | from 1 to 3600000 ms",
       "flotilla.kv.max-value-size | 2 GiB | from 1 to 1073741824"})
   void anInvalidValueIsReportedWithItsKeyAndTheRange(String key, String value, String range) {
-    assertThatThrownBy(() -> HttpSettings.from(config("%s = \"%s\"".formatted(key, value))))
+    assertThatThrownBy(() -> read("%s = \"%s\"".formatted(key, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(key + " = " + value, range);
   }

@@ -69,6 +69,9 @@ import io.flotilla.kv.table.Tables;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
@@ -153,7 +156,7 @@ final class TestServer implements AutoCloseable {
   private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
       LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock, RequestListener requests) {
     Config config = system.settings().config();
-    HttpSettings settings = HttpSettings.from(config);
+    HttpSettings settings = HttpSettings.from(config, ProcessLimits.ofProcess(), new ConnectionPool(new Memory(256 << 20, 256 << 20)));
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock);
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());

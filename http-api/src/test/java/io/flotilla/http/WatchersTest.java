@@ -3,6 +3,7 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.net.Quota;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,7 @@ class WatchersTest {
     public void close() {}
   };
 
-  private final Watchers watchers = new Watchers(1);
+  private final Watchers watchers = new Watchers(new Places(new ConnectionBudget(new Quota.Fixed(1), new Quota.Fixed(1), 2, 0)));
 
   @Test
   void aStreamCountsBeforeItStartsAndUntilItIsClosed() {

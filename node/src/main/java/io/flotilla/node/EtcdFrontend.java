@@ -20,6 +20,7 @@ import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.metrics.EtcdGauges;
 import io.flotilla.metrics.EtcdMetrics;
 import io.flotilla.metrics.etcd.EtcdSeries;
+import io.flotilla.net.ConnectionPool;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
@@ -41,14 +42,14 @@ final class EtcdFrontend implements ServiceFrontend {
   private final Optional<EtcdSettings> settings;
   private final int maxRequestBytes;
 
-  EtcdFrontend(Config config) {
-    settings = EtcdSettings.isOn(config) ? Optional.of(checked(config, ProcessLimits.ofProcess())) : Optional.empty();
+  EtcdFrontend(Config config, ConnectionPool pool) {
+    settings = EtcdSettings.isOn(config) ? Optional.of(checked(config, ProcessLimits.ofProcess(), pool)) : Optional.empty();
     maxRequestBytes = EtcdSettings.maxRequestBytes(config);
   }
 
-  static EtcdSettings checked(Config config, ProcessLimits limits) {
+  static EtcdSettings checked(Config config, ProcessLimits limits, ConnectionPool pool) {
     MessageSizes.checkEtcd(SettingsReader.of(config), EtcdSettings.maxRequestBytes(config), RaftGroupSettings.from(config));
-    return EtcdSettings.from(config, limits, HttpSettings.filesOfEachHttpPort(config, limits));
+    return EtcdSettings.from(config, limits, pool, HttpSettings.filesOfEachHttpPort(config, limits));
   }
 
   @Override

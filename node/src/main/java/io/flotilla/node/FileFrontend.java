@@ -7,6 +7,7 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
 import io.flotilla.files.ObjectStore;
@@ -27,7 +28,8 @@ import io.flotilla.http.files.UploadRoutes;
 import io.flotilla.http.files.VersionRoutes;
 import io.flotilla.metrics.FileGauges;
 import io.flotilla.metrics.S3Metrics;
-import io.flotilla.net.ConnectionMemory;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.s3.S3Events;
@@ -37,6 +39,7 @@ import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,8 +53,10 @@ import java.util.stream.Stream;
 final class FileFrontend implements ServiceFrontend {
   private static final String FOLDER = "files";
   private static final String CHUNKS = FileSettings.BLOCK + ".chunks";
-  /** Of the heap that {@link ConnectionMemory} counts. A busy connection of the chunk port holds up to a third of this. */
-  private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
+  /** On average. At most half of the connections belong to chains, which hold 320 KiB. The others hold 64 KiB. */
+  private static final Memory CHUNK_CONNECTION = Memory.ofKibibytes(192, 0);
+  private static final int MIN_CHUNK_CONNECTIONS = 16;
+  private static final int CHUNKS_FRACTION = 4;
 
   private final FileSettings settings;
   /** Empty if the files are off. */
@@ -62,20 +67,23 @@ final class FileFrontend implements ServiceFrontend {
   private final Path folder;
   private Optional<ObjectStore> objects = Optional.empty();
 
-  FileFrontend(Config config) {
+  FileFrontend(Config config, ConnectionPool pool) {
+    ProcessLimits limits = ProcessLimits.ofProcess();
     SettingsReader reader = SettingsReader.of(config);
     settings = FileSettings.from(config);
-    s3 = FileSettings.isOn(config) ? Optional.of(S3Settings.from(config)) : Optional.empty();
+    s3 = FileSettings.isOn(config) ? Optional.of(S3Settings.from(config, limits, pool)) : Optional.empty();
     s3.ifPresent(on -> portOf(on).refuseIfOpen(config, "flotilla.http.host")); // This holds even if HTTP is off.
     chunkPort = new Port("chunks (%s)".formatted(CHUNKS), CHUNKS, RemotingConfig.bindHost(reader),
         reader.integer(CHUNKS + ".port", 0, SettingsReader.MAX_PORT), Optional.of(NodeSettings.REMOTING_TLS));
     chunkTls = TlsSettings.ofRemoting(config);
-    maxChunkConnections = maxChunkConnections(config, ProcessLimits.ofProcess());
+    maxChunkConnections = s3.isPresent() ? setAsideChunkConnections(config, limits, pool) : 0;
     folder = PersistenceSettings.from(config).directory().resolve(FOLDER);
   }
 
-  static int maxChunkConnections(Config config, ProcessLimits limits) {
-    return Math.clamp(ConnectionMemory.countedHeapBytes(config, limits) / HEAP_BYTES_PER_CONNECTION, 1, limits.files().forChunks());
+  /** Clients must not take the room of replication. It has a quarter of the pool, divided by the client ports other than REST. */
+  static int setAsideChunkConnections(Config config, ProcessLimits limits, ConnectionPool pool) {
+    int ports = 1 + (ZooKeeperSettings.isOn(config) ? 1 : 0) + (EtcdSettings.isOn(config) ? 1 : 0);
+    return pool.setAside(CHUNK_CONNECTION, CHUNKS_FRACTION * ports, MIN_CHUNK_CONNECTIONS, limits.files().forChunks());
   }
 
   private static Port portOf(S3Settings s3) {

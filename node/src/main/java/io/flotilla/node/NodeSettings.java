@@ -11,11 +11,13 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.kv.client.KvSettings;
+import io.flotilla.net.ConnectionPool;
 import io.flotilla.net.Hosts;
 import io.flotilla.net.PekkoLogger;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
 import io.flotilla.node.link.LinkSettings;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -42,11 +44,12 @@ import java.util.stream.Stream;
  * @param contacts the nodes whose addresses are configured; may include this node
  * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
  * @param services each has read its own settings
+ * @param pool has the quotas in the settings of the client ports
  * @param config the whole configuration, for the actor system
  */
 public record NodeSettings(Contact self, String zone, String httpUrl, Path folder, List<Contact> contacts,
     SortedMap<String, SortedSet<String>> founding, HttpSettings http, KvSettings kv, PlacementSettings placement,
-    RaftGroupSettings raft, List<ServiceFrontend> services, Config config) {
+    RaftGroupSettings raft, List<ServiceFrontend> services, ConnectionPool pool, Config config) {
   /** The name of every node's actor system. It is part of the node's address. */
   public static final String SYSTEM = "flotilla";
   /** The most groups for keys with which a cluster can be founded. */
@@ -116,15 +119,18 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     var _ = RemotingLimits.from(config);
     var _ = RequestMonitor.thresholdOf(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
-    HttpSettings http = HttpSettings.from(config);
+    boolean isWitness = PeerId.isWitness(self.id());
+    Config ofServices = isWitness ? OFF_ON_A_WITNESS.withFallback(config) : config;
+    ConnectionPool pool = NodeMemory.newPool(ofServices, ProcessLimits.ofProcess());
+    HttpSettings http = HttpSettings.from(config, ProcessLimits.ofProcess(), pool);
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    List<ServiceFrontend> services = Stream.concat(servicesOf(config, PeerId.isWitness(self.id())),
+    List<ServiceFrontend> services = Stream.concat(servicesOf(ofServices, isWitness, pool),
         more.stream().map(service -> service.read(config))).toList();
     NodeSettings settings = new NodeSettings(self, zone(reader),
         AdvertisedAddresses.httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
-        founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services,
+        founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services, pool,
         ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
     settings.refuseOpenDoors(reader);
     var _ = settings.awaitsRestore();
@@ -166,11 +172,10 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   /** The services of every node, in the order of their start. */
-  private static Stream<ServiceFrontend> servicesOf(Config given, boolean isWitness) {
-    Config config = isWitness ? OFF_ON_A_WITNESS.withFallback(given) : given;
-    FileFrontend files = new FileFrontend(config);
+  private static Stream<ServiceFrontend> servicesOf(Config config, boolean isWitness, ConnectionPool pool) {
+    FileFrontend files = new FileFrontend(config, pool);
     return Stream.of(new RegisterFrontend(config), new KvFrontend(config), files,
-        JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config), new EtcdFrontend(config));
+        JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config, pool), new EtcdFrontend(config, pool));
   }
 
   /** The ports of the services, and that of the links if the node listens on {@code flotilla.links.port}. */

@@ -53,6 +53,7 @@ import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -88,6 +89,8 @@ final class NodeWiring {
     // After a signal, the JVM ends as soon as the actor system has stopped.
     system.classicSystem().registerOnTermination((Runnable) ProcessLog::flush);
     ProcessLog.bindTo(metrics);
+    showPool("heap", () -> settings.pool().free().heapBytes());
+    showPool("direct", () -> settings.pool().free().directBytes());
     Optional<NodeLinks> links = settings.links().map(on -> openLinks(settings.self(), on));
     core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft(), links), settings.core());
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
@@ -133,6 +136,11 @@ final class NodeWiring {
       node.requests().onDiskDelay(NodeHealth.watchdogOf(node).diskWaitNanos()); // A hung disk reports no sync.
     });
     RocksPersistence.get(system).reportSyncsTo(node.requests()::onDiskDelay);
+  }
+
+  private void showPool(String memory, Supplier<Number> freeBytes) {
+    Gauge.builder("flotilla.connection.pool.free.bytes", freeBytes).tag("memory", memory)
+        .description("memory that is left for the connections, watchers and watches of all ports").register(metrics);
   }
 
   private void reportHealth(NodeContext node) {

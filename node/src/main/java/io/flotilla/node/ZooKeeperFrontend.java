@@ -11,6 +11,7 @@ import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
 import io.flotilla.metrics.ZooKeeperMetrics;
+import io.flotilla.net.ConnectionPool;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -48,19 +49,19 @@ final class ZooKeeperFrontend implements ServiceFrontend {
   private final ZnodeLimits znodeLimits;
   private final Duration containerDelay;
 
-  ZooKeeperFrontend(Config config) {
-    settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config)) : Optional.empty();
+  ZooKeeperFrontend(Config config, ConnectionPool pool) {
+    settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config, pool)) : Optional.empty();
     znodeLimits = ZnodeLimits.from(config);
     containerDelay = SettingsReader.of(config).duration(ZooKeeperSettings.BLOCK + ".container-delay");
   }
 
-  static ZooKeeperSettings checked(Config config) {
+  static ZooKeeperSettings checked(Config config, ConnectionPool pool) {
     SettingsReader reader = SettingsReader.of(config);
     // With access = off, TLS would only ask a client for its certificate, and also admit one without any.
     boolean needsProtection = !reader.isOn("flotilla.insecure")
         && !HttpSettings.hasAddress(reader.text(ZooKeeperSettings.HOST), InetAddress::isLoopbackAddress);
     ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config),
-        ProcessLimits.ofProcess().withFileStore(S3Settings.isOn(config)));
+        ProcessLimits.ofProcess().withFileStore(S3Settings.isOn(config)), pool);
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
     if (needsProtection) {
       refuseIfOpen(read.port());

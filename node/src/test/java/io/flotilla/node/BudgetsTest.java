@@ -1,11 +1,19 @@
 package io.flotilla.node;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.HttpSettings;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Quota;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
@@ -19,12 +27,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adds up what a node holds when all its ports are at their default limits. The sizes of connections are those of stalled clients, from
@@ -33,8 +43,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BudgetsTest {
   private static final long KIB = 1 << 10;
   private static final long MIB = 1 << 20;
-  private static final long TLS_BYTES = 100 * KIB;
+  private static final long PEER_TLS_BYTES = 100 * KIB;
   private static final long IDLE_NODE_BYTES = 22 * MIB;
+  private static final long REQUEST_COUNTER_BYTES = 3 * MIB;
   /** Netty takes direct memory in chunks of this size, for each of its threads. */
   private static final long NETTY_CHUNK_BYTES = 4 * MIB;
 
@@ -51,9 +62,18 @@ class BudgetsTest {
   }
 
   private static final class Sum {
+    private final boolean hasTls;
     private long heapBytes;
     private long directBytes;
     private long files;
+
+    Sum(boolean hasTls) {
+      this.hasTls = hasTls;
+    }
+
+    void addClients(int count, long heapBytesOfEach, long directBytesOfEach) {
+      addConnections(count, heapBytesOfEach + (hasTls ? 24 * KIB : 0), directBytesOfEach + (hasTls ? 64 * KIB : 0), 1);
+    }
 
     void add(long moreHeapBytes, long moreDirectBytes) {
       heapBytes += moreHeapBytes;
@@ -84,35 +104,64 @@ class BudgetsTest {
         || !(node.hasFiles() && node.hasZooKeeper() && node.hasEtcd()));
   }
 
+  /** The settings of a node's ports, with one pool. */
+  private record Ports(HttpSettings http, Optional<S3Settings> s3, int chunkConnections, Optional<ZooKeeperSettings> zooKeeper,
+      Optional<EtcdSettings> etcd) {
+    static Ports of(Node node, Config config) {
+      ProcessLimits limits = node.limits().withFileStore(node.hasFiles());
+      ConnectionPool pool = NodeMemory.newPool(config, limits);
+      return new Ports(HttpSettings.from(config, limits, pool),
+          node.hasFiles() ? Optional.of(S3Settings.from(config, limits, pool)) : Optional.empty(),
+          node.hasFiles() ? FileFrontend.setAsideChunkConnections(config, limits, pool) : 0,
+          node.hasZooKeeper() ? Optional.of(ZooKeeperSettings.from(config, false, limits, pool)) : Optional.empty(),
+          node.hasEtcd() ? Optional.of(EtcdFrontend.checked(config, limits, pool)) : Optional.empty());
+    }
+
+    List<Quota> connections() {
+      return Stream.of(Optional.of(http.connections().served()), s3.map(S3Settings::connections),
+          etcd.map(on -> on.port().connections()), zooKeeper.map(on -> on.port().connections())).flatMap(Optional::stream).toList();
+    }
+
+    List<Quota> quotas() {
+      List<Quota> all = new ArrayList<>(connections());
+      etcd.ifPresent(on -> all.add(on.gateway().watchers()));
+      zooKeeper.ifPresent(on -> all.add(on.gateway().watches()));
+      all.add(http.connections().watchers());
+      return all;
+    }
+  }
+
+  private static int fill(Quota quota) {
+    return quota.holdUpTo(Integer.MAX_VALUE);
+  }
+
   @ParameterizedTest
   @MethodSource("nodes")
-  void allBudgetsTogetherFitTheLimitsOfTheProcess(Node node) {
+  void allBudgetsTogetherFitTheLimitsOfTheProcessWhicheverQuotaFillsFirst(Node node) {
     Config config = node.config();
     ProcessLimits limits = node.limits().withFileStore(node.hasFiles());
-    long tlsBytes = node.hasTls() ? TLS_BYTES : 0;
-    Sum sum = new Sum();
+    Ports ports = Ports.of(node, config);
+    for (Quota first : ports.quotas()) {
+      ports.quotas().forEach(quota -> quota.holdUpTo(0));
+      fill(first);
+      Sum sum = new Sum(node.hasTls());
 
-    addCore(sum, config, limits, tlsBytes);
-    addHttp(sum, config, limits, tlsBytes);
-    if (node.hasFiles()) {
-      addFiles(sum, config, limits, tlsBytes);
-    }
-    if (node.hasZooKeeper()) {
-      addZooKeeper(sum, config, limits, node.hasTls());
-    }
-    if (node.hasEtcd()) {
-      addEtcd(sum, EtcdFrontend.checked(config, limits), node.hasTls());
-    }
+      addCore(sum, config, limits, node.hasTls() ? PEER_TLS_BYTES : 0);
+      addHttp(sum, ports.http(), limits);
+      ports.s3().ifPresent(s3 -> addFiles(sum, s3, ports.chunkConnections(), limits));
+      ports.zooKeeper().ifPresent(zooKeeper -> addZooKeeper(sum, config, zooKeeper));
+      ports.etcd().ifPresent(etcd -> addEtcd(sum, etcd));
 
-    assertThat(sum.heapBytes).as("heap").isLessThanOrEqualTo(limits.heapBytes());
-    assertThat(sum.directBytes).as("direct memory").isLessThanOrEqualTo(limits.directBytes());
-    assertThat(sum.files).as("open files").isLessThanOrEqualTo(limits.files().limit());
+      assertThat(sum.heapBytes).as("heap").isLessThanOrEqualTo(limits.heapBytes());
+      assertThat(sum.directBytes).as("direct memory").isLessThanOrEqualTo(limits.directBytes());
+      assertThat(sum.files).as("open files").isLessThanOrEqualTo(limits.files().limit());
+    }
   }
 
   private static void addCore(Sum sum, Config config, ProcessLimits limits, long tlsBytes) {
     Config artery = config.getConfig("pekko.remote.artery.advanced");
     long recordBytes = (long) (limits.heapBytes() * config.getDouble("flotilla.raft.max-state-heap-share") / 3);
-    sum.add(IDLE_NODE_BYTES + recordBytes, 0);
+    sum.add(IDLE_NODE_BYTES + REQUEST_COUNTER_BYTES + recordBytes, 0);
     sum.add(config.getBytes("flotilla.raft.log-cache-size") + config.getBytes("flotilla.raft.max-in-flight-size"), 0);
     sum.add(0, artery.getBytes("maximum-frame-size") * artery.getInt("buffer-pool-size"));
     sum.add(0, artery.getBytes("maximum-large-frame-size") * artery.getInt("large-buffer-pool-size"));
@@ -121,81 +170,117 @@ class BudgetsTest {
     sum.files += limits.files().forDatabase();
   }
 
-  private static void addHttp(Sum sum, Config config, ProcessLimits limits, long tlsBytes) {
-    HttpSettings http = HttpSettings.from(config, limits);
+  private static void addHttp(Sum sum, HttpSettings http, ProcessLimits limits) {
+    ConnectionBudget budget = http.connections();
     long bufferBytes = 16 * KIB; // One write.
     long eventPageBytes = limits.heapBytes() / 16;
     sum.add(http.maxRequestBytesInFlight() + http.maxBatchBytes() + eventPageBytes, 0); // The last body may exceed the limit.
-    sum.addConnections(http.maxConnections(), 40 * KIB + tlsBytes, bufferBytes, 1);
-    sum.addConnections(http.maxWatchers(), 32 * KIB + tlsBytes, bufferBytes, 1);
-    sum.addConnections(http.spareConnections(), 20 * KIB + tlsBytes, 0, 1);
+    sum.addClients(Math.min(fill(budget.served()) + fill(budget.watchers()), budget.maxFiles()), 40 * KIB, bufferBytes);
+    sum.addClients(budget.spare(), 20 * KIB, 0);
     sum.addConnections(TcpServer.SPARE_CONNECTIONS, 64 * KIB, bufferBytes, 0); // Some of those have unread metrics.
   }
 
-  private static void addFiles(Sum sum, Config config, ProcessLimits limits, long tlsBytes) {
+  private static void addFiles(Sum sum, S3Settings s3, int chunkConnections, ProcessLimits limits) {
     long transferBytes = limits.heapBytes() / 8;
     long documentBytes = limits.heapBytes() / 16 + limits.heapBytes() / 32;
     long wideDownloadBytes = 8 * 2 * 960 * KIB;
     sum.add(transferBytes + documentBytes, wideDownloadBytes + 2 * NETTY_CHUNK_BYTES);
-    sum.addConnections(S3Settings.from(config, limits).maxConnections(), 32 * KIB + tlsBytes / 2, 768 * KIB, 1);
+    sum.addClients(fill(s3.connections()), 32 * KIB, 320 * KIB);
+    sum.add(0, s3.withLargeBuffers() * 576 * KIB);
     // Chains take at most half of the chunk port.
-    int chunkConnections = FileFrontend.maxChunkConnections(config, limits);
     sum.addConnections(chunkConnections / 2, 320 * KIB, 0, 3);
     sum.addConnections(chunkConnections / 2, 64 * KIB, 0, 2);
   }
 
-  private static void addZooKeeper(Sum sum, Config config, ProcessLimits limits, boolean hasTls) {
-    ZooKeeperSettings settings = ZooKeeperSettings.from(config, false, limits);
+  private static void addZooKeeper(Sum sum, Config config, ZooKeeperSettings settings) {
     PortSettings port = settings.port();
     long requestBytes = 2 * (port.maxBytesInFlight() + port.maxFrameBytes()) + port.maxUnparsedBytes();
     long answerAndEventBytes = 2L * settings.gateway().maxHeldBytes() + 4 * MIB + config.getBytes("flotilla.kv.max-pending-answer-size");
     sum.add(requestBytes + answerAndEventBytes, port.maxUnsentBytes() * 5 / 4 + NETTY_CHUNK_BYTES);
-    sum.add(512L * settings.gateway().maxWatches(), 0);
-    sum.addConnections(port.maxConnections() + TcpServer.SPARE_CONNECTIONS, (hasTls ? 28 : 7) * KIB, 0, 1);
+    sum.add(512L * fill(settings.gateway().watches()), 0);
+    sum.addClients(fill(port.connections()) + TcpServer.SPARE_CONNECTIONS, 7 * KIB, 0);
   }
 
   /** The sizes of a connection, a call and a watcher are estimates from their objects and windows. */
-  private static void addEtcd(Sum sum, EtcdSettings settings, boolean hasTls) {
+  private static void addEtcd(Sum sum, EtcdSettings settings) {
     long allowanceBytes = io.flotilla.etcd.socket.PortSettings.ALLOWANCE_BYTES + settings.gateway().answerAllowanceBytes()
         + io.flotilla.etcd.socket.PortSettings.PROBE_ALLOWANCE_BYTES;
     sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(),
         settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
-    sum.add(4 * KIB * settings.port().maxCalls() + 640L * settings.gateway().maxWatchers(), 0);
+    sum.add(4 * KIB * settings.port().maxCalls() + 640L * fill(settings.gateway().watchers()), 0);
     sum.add(io.flotilla.etcd.socket.PortSettings.PROBE_BYTES, 0);
-    sum.addConnections(settings.port().maxConnections() + TcpServer.SPARE_CONNECTIONS,
-        (hasTls ? 80 : 20) * KIB + allowanceBytes, 16 * KIB, 1);
+    sum.addClients(fill(settings.port().connections()) + TcpServer.SPARE_CONNECTIONS, 20 * KIB + allowanceBytes, 16 * KIB);
+  }
+
+  private static Node usualNode(long heapMib, boolean hasAllPorts, boolean hasTls) {
+    ProcessLimits limits = new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20));
+    return new Node(limits, hasAllPorts, hasAllPorts, hasTls, hasAllPorts);
+  }
+
+  @Test
+  void withTlsAndTheDefaultHeapAnyOneOfAllPortsHasRoomFor500Connections() {
+    Node node = usualNode(512, true, true);
+
+    assertThat(Ports.of(node, node.config()).connections()).map(Quota::limit).hasSize(4).allMatch(limit -> limit >= 500);
   }
 
   @ParameterizedTest
-  @CsvSource({"512, false, false", "512, true, false", "512, false, true", "512, true, true", "2048, false, false", "2048, true, true"})
-  void theManualStatesTheLimits(long heapMib, boolean hasFiles, boolean hasZooKeeper) throws IOException {
-    ProcessLimits limits = new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20));
-    Config config = new Node(limits, hasFiles, hasZooKeeper, false, false).config();
-    HttpSettings http = HttpSettings.from(config, limits);
-    String s3 = hasFiles ? count(S3Settings.from(config, limits).maxConnections()) : "off";
-    String zooKeeper = "off | off";
-    if (hasZooKeeper) {
-      ZooKeeperSettings settings = ZooKeeperSettings.from(config, false, limits);
-      zooKeeper = count(settings.port().maxConnections()) + " | " + count(settings.gateway().maxWatches());
+  @CsvSource({"512, false, false", "512, false, true", "512, true, false", "512, true, true", "2048, true, false", "2048, true, true"})
+  void theManualStatesTheLimits(long heapMib, boolean hasAllPorts, boolean hasTls) throws IOException {
+    Node node = usualNode(heapMib, hasAllPorts, hasTls);
+    List<Quota> quotas = Ports.of(node, node.config()).quotas();
+    StringBuilder row = new StringBuilder("| %s MiB | %s%s |".formatted(count(heapMib), hasAllPorts ? "all" : "REST", hasTls ? ", TLS" : ""));
+    for (Quota quota : quotas.subList(0, quotas.size() - 1)) { // REST's watchers have the figures of its connections.
+      quotas.forEach(any -> any.holdUpTo(0));
+      int most = quota.limit();
+      quotas.stream().filter(other -> !other.equals(quota)).forEach(BudgetsTest::fill);
+      row.append(" %s to %s |".formatted(count(quota.limit()), count(most)));
     }
 
-    String row = "| %s MiB | %s | %s | %s | %s |".formatted(count(heapMib), count(http.maxConnections()), count(http.maxWatchers()), s3, zooKeeper);
-
-    assertThat(Files.readAllLines(Path.of("../docs/connections.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*"))).contains(row);
+    assertThat(Files.readAllLines(Path.of("../docs/connections.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*")))
+        .contains(row + (hasAllPorts ? "" : " |".repeat(5)));
   }
 
   @Test
   void theManualStatesTheLimitsOfEtcdsPort() throws IOException {
     List<EtcdSettings> both = Stream.of(512, 2048)
-        .map(heapMib -> new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20)))
-        .map(limits -> EtcdFrontend.checked(new Node(limits, false, false, false, true).config(), limits)).toList();
+        .map(heapMib -> new Node(usualNode(heapMib, false, false).limits(), false, false, false, true))
+        .map(node -> Ports.of(node, node.config()).etcd().orElseThrow()).toList();
     Stream<ToIntFunction<EtcdSettings>> figures =
-        Stream.of(etcd -> etcd.port().maxConnections(), etcd -> etcd.port().maxCalls(),
-            etcd -> etcd.gateway().maxWatchers());
+        Stream.of(etcd -> etcd.port().connections().limit(), etcd -> etcd.port().maxCalls(),
+            etcd -> etcd.gateway().watchers().limit());
 
-    assertThat(Files.readString(Path.of("../docs/etcd.md"))).contains(figures
-        .map(figure -> "| %s | %s |"
+    assertThat(Files.readAllLines(Path.of("../docs/etcd.md")).stream().filter(line -> line.startsWith("| `max-")).collect(joining()))
+        .contains(figures.map(figure -> "| %s | %s |"
             .formatted(count(figure.applyAsInt(both.getFirst())), count(figure.applyAsInt(both.getLast())))).toList());
+  }
+
+  @Test
+  void aHeapThatIsTooSmallForItsPortsGetsAWarningUnlessTheLimitIsExplicit() {
+    assertThat(warningsWithAllPorts("auto", 256)).singleElement().asString().contains("too little memory", "-Xmx");
+    assertThat(warningsWithAllPorts("auto", 384)).isEmpty();
+    assertThat(warningsWithAllPorts("28", 256)).isEmpty();
+  }
+
+  private static List<String> warningsWithAllPorts(String maxConnections, long heapMib) {
+    Node node = usualNode(heapMib, true, true);
+    Config config = ConfigFactory.parseString("flotilla.http.max-connections = " + maxConnections).withFallback(node.config());
+    Logger log = (Logger) LoggerFactory.getLogger(NodeMemory.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    log.addAppender(lines);
+    log.setLevel(Level.WARN);
+    try {
+      var _ = NodeMemory.newPool(config, node.limits());
+    } finally {
+      log.setLevel(null);
+      log.detachAppender(lines);
+    }
+    // Other tests log at the same time.
+    String thread = Thread.currentThread().getName();
+    synchronized (lines) {
+      return lines.list.stream().filter(line -> line.getThreadName().equals(thread)).map(ILoggingEvent::getFormattedMessage).toList();
+    }
   }
 
   private static String count(long number) {

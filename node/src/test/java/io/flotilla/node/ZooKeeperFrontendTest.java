@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,8 @@ class ZooKeeperFrontendTest {
         flotilla.zookeeper { port = 2181, host = %s, tls { certificate = a, key = b, client-ca = c } }
         """.formatted(insecure, host)).withFallback(ConfigFactory.load());
 
-    assertThat(ZooKeeperFrontend.checked(config).gateway().requiresAuthentication()).isEqualTo(isRequired);
+    assertThat(ZooKeeperFrontend.checked(config, new ConnectionPool(Memory.NONE)).gateway().requiresAuthentication())
+        .isEqualTo(isRequired);
   }
 
   private NodeSettings read(String block) throws IOException {

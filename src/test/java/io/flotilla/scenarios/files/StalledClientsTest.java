@@ -3,19 +3,14 @@ package io.flotilla.scenarios.files;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import io.flotilla.http.HttpSettings;
 import io.flotilla.os.OpenFiles;
-import io.flotilla.os.ProcessLimits;
-import io.flotilla.s3.S3Settings;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
-import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.wire.Jute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.URL;
 import java.nio.ByteBuffer;
@@ -45,12 +40,10 @@ class StalledClientsTest {
   private static final String OK = "HTTP/1.1 200";
   private static final String HEADERS = " HTTP/1.1\r\nHost: localhost\r\n";
   private static final int OBJECT_BYTES = 16 << 20;
-  /** The test's own HTTP client keeps some connections. */
-  private static final int KEPT_FREE = 8;
+  /** Together, these take about half of the pool's heap. Downloads then take its direct memory, and watchers the rest. */
+  private static final int REQUESTS = 500;
+  private static final int SESSIONS = Math.min(4000, OpenFiles.ofProcess().withFileStore(true).forZooKeeper());
 
-  private final ProcessLimits limits = new ProcessLimits(512 << 20, 384 << 20, OpenFiles.ofProcess().withFileStore(true));
-  private final Config config =
-      ConfigFactory.parseString("flotilla { files.enabled = on, zookeeper.port = 1 }").withFallback(ConfigFactory.defaultReference());
   private final List<SocketChannel> clients = new ArrayList<>();
 
   @AfterEach
@@ -70,9 +63,10 @@ class StalledClientsTest {
       URL object = storeObject(cluster);
       node.expect(200, "PUT", "/v1/kv/value", "x".repeat(15_000));
 
-      stallDownloads(object);
       stallHttp(node);
       stallSessions(zooKeeperPort);
+      stallDownloads(object);
+      stallWatchers(node);
 
       node.expect(200, "PUT", "/v1/kv/during", "x");
       closeClients();
@@ -100,28 +94,49 @@ class StalledClientsTest {
 
   /** Each client also sends more bytes, so that the node's buffers are full in both directions. */
   private void stallDownloads(URL object) throws IOException {
-    String request = "GET %s HTTP/1.1\r\nHost: %s\r\n\r\n".formatted(object.getFile(), object.getAuthority());
-    for (int number = S3Settings.from(config, limits).maxConnections(); number > 0; number--) {
-      SocketChannel client = connect(object.getPort(), request.getBytes(US_ASCII));
-      assertThat(firstBytesOf(client)).isEqualTo(OK);
+    String head = "GET %s HTTP/1.1\r\nHost: %s\r\n".formatted(object.getFile(), object.getAuthority());
+    // The port fills before any client stalls, because it closes stalled downloads if others need their buffers.
+    List<SocketChannel> downloads = new ArrayList<>();
+    while (isServed(object.getPort(), head + "Range: bytes=0-0\r\n\r\n")) {
+      downloads.add(clients.getLast());
+    }
+    assertThat(downloads).hasSizeGreaterThan(500);
+    for (SocketChannel client : downloads) {
       client.configureBlocking(false);
-      client.write(ByteBuffer.allocate(1 << 20));
+      client.write(ByteBuffer.allocate(1 << 20).put(0, (head + "\r\n").getBytes(US_ASCII)));
+    }
+  }
+
+  private void stallWatchers(LocalCluster node) throws IOException {
+    String request = "GET /v1/watch?prefix=watched" + HEADERS + "Accept: text/event-stream\r\n\r\n";
+    int watchers = 0;
+    while (isServed(node.url(ID).getPort(), request)) {
+      watchers++;
+    }
+    assertThat(watchers).as("the minimum of watchers").isGreaterThan(100);
+    // This makes room for the test's own HTTP client.
+    clients.getFirst().close();
+    clients.getLast().close();
+    for (int number = 0; number < 3; number++) {
+      node.expect(200, "PUT", "/v1/kv/watched", "x".repeat(100_000));
+    }
+  }
+
+  private boolean isServed(int port, String request) throws SocketTimeoutException {
+    try {
+      return firstBytesOf(connect(port, request.getBytes(US_ASCII))).startsWith("HTTP/1.1 20");
+    } catch (SocketTimeoutException silent) {
+      throw silent;
+    } catch (IOException _) {
+      return false;
     }
   }
 
   private void stallHttp(LocalCluster node) throws IOException {
-    HttpSettings http = HttpSettings.from(config, limits);
     int port = node.url(ID).getPort();
     // So many requests in one read must not overflow the stack.
     assertThat(firstBytesOf(connect(port, "GET /livez HTTP/1.1\nHost:a\n\n".repeat(1000).getBytes(US_ASCII)))).isEqualTo(OK);
-    for (int number = 0; number < http.maxWatchers(); number++) {
-      String request = "GET /v1/watch?prefix=watched" + HEADERS + "Accept: text/event-stream\r\n\r\n";
-      assertThat(firstBytesOf(connect(port, request.getBytes(US_ASCII)))).isEqualTo(OK);
-    }
-    for (int number = 0; number < 3; number++) {
-      node.expect(200, "PUT", "/v1/kv/watched", "x".repeat(100_000));
-    }
-    for (int number = KEPT_FREE; number < http.maxConnections(); number++) {
+    for (int number = 0; number < REQUESTS; number++) {
       String requests = ("GET /v1/kv/value" + HEADERS + "\r\n").repeat(20);
       assertThat(firstBytesOf(connect(port, requests.getBytes(US_ASCII)))).isEqualTo(OK);
     }
@@ -132,7 +147,7 @@ class StalledClientsTest {
     byte[] handshake = new Jute.Writer().write(new ConnectRequest(0, 0, 0, 0, new byte[16], false)).take();
     byte[] bytes = ByteBuffer.allocate(handshake.length + 1000).putInt(handshake.length).put(handshake).putInt(2000).array();
     List<SocketChannel> sessions = new ArrayList<>();
-    for (int number = ZooKeeperSettings.from(config, false, limits).port().maxConnections(); number > 0; number--) {
+    for (int number = SESSIONS; number > 0; number--) {
       sessions.add(connect(port, bytes));
     }
     for (SocketChannel session : sessions) {

@@ -18,6 +18,7 @@ import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Origins;
 import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
+import io.flotilla.net.Quota;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.RequestListener;
 import java.util.List;
@@ -51,8 +52,9 @@ final class Api {
     this.routes = new RouteTable(setup.routes());
     this.origins = new Origins(setup.http().settings());
     this.credentials = setup.credentials();
-    this.tooManyConnections = Answers.problem(
-        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(setup.http().settings().maxConnections()), 1));
+    String limit = setup.http().settings().connections().served() instanceof Quota.Fixed(int max)
+        ? "the limit of %d connections".formatted(max) : "the node's limit of connections";
+    this.tooManyConnections = Answers.problem(Problem.unavailable("overloaded: %s is reached".formatted(limit), 1));
     this.metrics = metrics;
     this.load = setup.http().load();
     this.identity = setup.identity();

@@ -15,12 +15,10 @@ final class Connections {
   /** A server that stops waits only this long for its streams, because a watcher that does not read never takes the end of its stream. */
   private static final Duration STREAM_END_LIMIT = Duration.ofSeconds(1);
 
-  private final int max;
   private final Watchers watchers;
   private final ConnectionLimit probes =
       new ConnectionLimit("probes at a full HTTP port", () -> TcpServer.SPARE_CONNECTIONS, System::nanoTime);
   private final AtomicInteger open = new AtomicInteger();
-  private final AtomicInteger served = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
   private volatile CompletableFuture<Void> quiet = new CompletableFuture<>();
   private final AtomicInteger streams = new AtomicInteger();
@@ -28,9 +26,7 @@ final class Connections {
   private volatile boolean stopping;
   private volatile boolean awaitsStreams;
 
-  /** The connections of watchers do not count towards the limit, because they have a limit of their own. */
-  Connections(int max, Watchers watchers) {
-    this.max = max;
+  Connections(Watchers watchers) {
     this.watchers = watchers;
   }
 
@@ -41,8 +37,7 @@ final class Connections {
 
   /** A connection has sent its first request. False if it exceeds the limit. Idle connections do not count, so they cannot lock clients out. */
   boolean admit() {
-    int limit = max + watchers.count();
-    return served.getAndUpdate(count -> count < limit ? count + 1 : count) < limit;
+    return watchers.places().admit();
   }
 
   /** A probe beyond the limit may displace the oldest such probe. Otherwise unread metrics could fill the memory. */
@@ -51,14 +46,9 @@ final class Connections {
     var _ = link.closed().thenRun(place::release);
   }
 
-  /** The places that are not spare. A connection stays admitted after its long poll, so they can exceed the limit. */
-  int places() {
-    return Math.max(served.get(), max + watchers.count());
-  }
-
   /** An admitted connection takes no more requests. */
   void dismiss() {
-    served.decrementAndGet();
+    watchers.places().dismiss();
   }
 
   void closed() {

@@ -68,10 +68,9 @@ public final class HttpServer {
   public static CompletionStage<Binding> start(ActorSystem<?> system, EventLoops loops, Setup setup) {
     HttpSettings settings = setup.http().settings();
     Watchers watchers = setup.http().watchers();
-    Connections connections = new Connections(settings.maxConnections(), watchers);
+    Connections connections = new Connections(watchers);
     Api api = new Api(setup, new HttpMetrics(setup.metrics(), setup.http().budget(), connections, watchers));
-    ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS,
-        () -> connections.places() + settings.spareConnections(), System::nanoTime);
+    ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS, watchers.places()::roomFor, System::nanoTime);
     Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty()));
     TcpServer.Setup port = new TcpServer.Setup(loops.all(), new InetSocketAddress(settings.host(), settings.port()),
         settings.protocol().backlog(), tls, Optional.of(limit));

@@ -1,5 +1,6 @@
 package io.flotilla.port;
 
+import io.flotilla.net.Memory;
 import io.flotilla.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -13,8 +14,16 @@ import javax.net.ssl.SSLParameters;
  * @param protocols those that a client may choose in the handshake (ALPN), the preferred one first
  */
 public record ServerTls(TlsFiles files, boolean asksForCertificate, List<String> protocols) {
+  /** The engine with its session, an incomplete record, and an encrypted copy of a write. */
+  private static final Memory OF_CONNECTION = Memory.ofKibibytes(24, 64);
+
   public ServerTls(TlsFiles files, boolean asksForCertificate) {
     this(files, asksForCertificate, List.of());
+  }
+
+  /** What TLS adds to a connection. */
+  public static Memory memoryIf(boolean hasTls) {
+    return hasTls ? OF_CONNECTION : Memory.NONE;
   }
 
   SSLEngine newEngine(InetSocketAddress peer) {

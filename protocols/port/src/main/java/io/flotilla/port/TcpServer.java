@@ -33,6 +33,8 @@ import jdk.net.ExtendedSocketOptions;
 public final class TcpServer {
   /** The most probes that a port serves at a time beyond its limit of connections. */
   public static final int SPARE_CONNECTIONS = 16;
+  /** Netty takes direct memory in chunks of this size. */
+  public static final long BUFFER_CHUNK_BYTES = 4 << 20;
 
   /** Between two such turns, a thread serves all its connections. With Netty's 16, a burst of clients would wait for many of those rounds. */
   private static final int ACCEPTS_IN_A_ROW = 256;

@@ -23,6 +23,11 @@ record S3Budgets(FairBudget arriving, FairBudget documents, FairBudget buffers, 
   /** A copy holds a buffer for reading while it waits for one for writing. So copies must never hold all buffers. */
   private static final int BUFFER_BYTES_PER_COPY = 2 << 20;
 
+  /** Of {@code arriving} and {@code documents} together. */
+  static long documentBytes(long heapBytes) {
+    return heapBytes / HEAP_SHARE * 3 / 2;
+  }
+
   /** A quarter of the store's buffers is left over, because fast uploads borrow further ones. */
   static S3Budgets of(long heapBytes, long bufferBytes, int maxLongUploads, Duration maxWait, LongSupplier clock) {
     return new S3Budgets(new FairBudget(heapBytes / HEAP_SHARE / 2, 0, clock),

@@ -22,10 +22,11 @@ public final class S3Port implements Service {
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
   public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, RequestListener requests,
       BooleanSupplier admitsClients) {
-    ConnectionLimit limit = new ConnectionLimit(S3Settings.BLOCK + ".max-connections", settings::maxConnections, System::nanoTime);
+    ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS, settings.connections()::holdUpTo, System::nanoTime);
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
-          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events, requests), admitsClients);
+          settings.withLargeBuffers(), settings.silenceTimeout(),
+          new S3Handler(store, settings.domain(), keys, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -1,9 +1,14 @@
 package io.flotilla.s3;
 
 import com.typesafe.config.Config;
-import io.flotilla.net.ConnectionMemory;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.ConnectionPool.Claim;
+import io.flotilla.net.Memory;
+import io.flotilla.net.Quota;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.port.ServerTls;
+import io.flotilla.s3.transport.BlockingServer;
+import io.flotilla.s3.transport.Buffers;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.text.Printable;
 import io.flotilla.tls.TlsSettings;
@@ -11,27 +16,30 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The block {@code flotilla.files.s3}, with the host and the certificate of {@code flotilla.http}.
  *
  * @param port 0: any free port
+ * @param withLargeBuffers so many connections get {@link Buffers#LARGE}
  * @param silenceTimeout for a client that neither sends its request nor reads the response
  * @param domain in lower case; empty if buckets are only in paths
  */
-public record S3Settings(String host, int port, int maxConnections, Duration silenceTimeout, Optional<TlsSettings> tls,
-    String domain) {
+public record S3Settings(String host, int port, Quota connections, int withLargeBuffers, Duration silenceTimeout,
+    Optional<TlsSettings> tls, String domain) {
   public static final String BLOCK = "flotilla.files.s3";
 
-  private static final Logger LOG = LoggerFactory.getLogger(S3Settings.class);
+  static final String MAX_CONNECTIONS = BLOCK + ".max-connections";
+
   private static final String ENABLED = "flotilla.files.enabled";
-  private static final String MAX_CONNECTIONS = "max-connections";
   private static final Pattern DOMAIN = Pattern.compile("(([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*)?");
   private static final int MAX = 1_000_000;
-  /** Of the heap that {@link ConnectionMemory} counts. A stalled connection holds up to three quarters of this in direct buffers. */
-  private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
+  /** Its objects, the stack of its thread, and its buffers. */
+  private static final Memory CONNECTION = Memory.ofKibibytes(32, 0).plus(Buffers.SMALL.whenFull());
+  private static final Memory MORE_FOR_LARGE_BUFFERS = Buffers.LARGE.whenFull().minus(Buffers.SMALL.whenFull());
+  private static final int LARGE_BUFFERS_FRACTION = 8;
+  /** The file store's buffers have this fraction of the heap by default. */
+  private static final int TRANSFER_FRACTION = 8;
 
   /** Whether the node has the file store, and thus the port. */
   public static boolean isOn(Config root) {
@@ -39,18 +47,22 @@ public record S3Settings(String host, int port, int maxConnections, Duration sil
   }
 
   /** Throws an {@link IllegalArgumentException} with the key, its value and the rule. */
-  public static S3Settings from(Config root) {
-    return from(root, ProcessLimits.ofProcess());
-  }
-
-  /** The same for a process with these limits. */
-  public static S3Settings from(Config root, ProcessLimits limits) {
+  public static S3Settings from(Config root, ProcessLimits limits, ConnectionPool pool) {
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
+    Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
+    Memory each = CONNECTION.plus(ServerTls.memoryIf(tls.isPresent()));
     return new S3Settings(SettingsReader.of(root).text("flotilla.http.host"),
         block.integer("port", 0, SettingsReader.MAX_PORT),
-        maxConnections(block, ConnectionMemory.countedHeapBytes(root, limits), limits.files()),
+        pool.newQuota(Claim.read(SettingsReader.of(root), MAX_CONNECTIONS, MAX, each), limits.files().forS3()),
+        pool.setAside(MORE_FOR_LARGE_BUFFERS, LARGE_BUFFERS_FRACTION, 1, MAX),
         block.duration("silence-timeout", Duration.ofMillis(100), Duration.ofHours(1)),
-        TlsSettings.ofHttp(root), domainOf(block));
+        tls, domainOf(block));
+  }
+
+  /** The default budgets of the port and the file store. */
+  public static Memory fixedMemory(ProcessLimits limits) {
+    return new Memory(limits.heapBytes() / TRANSFER_FRACTION + S3Budgets.documentBytes(limits.heapBytes()),
+        BlockingServer.FIXED_DIRECT_BYTES);
   }
 
   private static String domainOf(SettingsReader block) {
@@ -60,16 +72,5 @@ public record S3Settings(String host, int port, int maxConnections, Duration sil
           .formatted(BLOCK, Printable.line(domain)));
     }
     return domain;
-  }
-
-  private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {
-    int wanted = block.isAuto(MAX_CONNECTIONS) ? Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION, 1, MAX)
-        : block.integer(MAX_CONNECTIONS, 1, MAX);
-    if (wanted > files.forS3()) {
-      LOG.atLevel(OpenFiles.severityOfShortage(block.isAuto(MAX_CONNECTIONS), files.forS3())).log(
-          "The open-file limit of {} (ulimit -n) allows only {} connections of S3 clients, instead of {}",
-          files.limit(), files.forS3(), wanted);
-    }
-    return Math.min(wanted, files.forS3());
   }
 }

@@ -43,7 +43,7 @@ class S3ReportsTest {
   @BeforeEach
   void start() throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(),
-        new ConnectionLimit("test", () -> 2, System::nanoTime), Duration.ofMinutes(5), this::handle, () -> true);
+        new ConnectionLimit("test", () -> 2, System::nanoTime), 1, Duration.ofMinutes(5), this::handle, () -> true);
     socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
   }
 

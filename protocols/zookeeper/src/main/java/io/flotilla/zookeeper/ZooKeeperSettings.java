@@ -1,9 +1,12 @@
 package io.flotilla.zookeeper;
 
 import com.typesafe.config.Config;
-import io.flotilla.net.ConnectionMemory;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.ConnectionPool.Claim;
+import io.flotilla.net.Memory;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.port.ServerTls;
+import io.flotilla.port.TcpServer;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
@@ -12,8 +15,6 @@ import io.flotilla.zookeeper.socket.SaslUsers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The block {@code flotilla.zookeeper}. {@code application.conf} explains each key. */
 public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
@@ -22,7 +23,6 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   public static final String HOST = BLOCK + ".host";
   public static final String TLS = BLOCK + ".tls";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperSettings.class);
   private static final String IN_FLIGHT = "max-bytes-in-flight";
   private static final String SASL_USERS = "sasl-users";
   private static final int MAX_COUNT = 100_000_000;
@@ -31,11 +31,11 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   private static final int MIN_FRAMES_IN_FLIGHT = 4;
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LONGEST_TIME = Duration.ofDays(1);
-  /** This and the next are of the heap that {@link ConnectionMemory} counts. A connection and a watch each take about a quarter of theirs. */
-  private static final int HEAP_BYTES_PER_CONNECTION = 26 * 1024;
-  private static final int HEAP_BYTES_PER_WATCH = 2 * 1024;
-  /** The buffers of TLS are three times as large as all the rest. */
-  private static final int TLS_FACTOR = 4;
+  /** Its objects, and its allowance for requests. */
+  private static final Memory CONNECTION = Memory.ofKibibytes(7, 0);
+  private static final Memory WATCH = new Memory(512, 0);
+  /** The answers and changes on their way from the tree to the gateway. */
+  private static final int ARRIVING_BYTES = 12 << 20;
   /** By default, requests may use this fraction of the heap (1/64). Their copies, answers and events take three times as much again. */
   private static final int HEAP_SHARE = 64;
 
@@ -50,13 +50,14 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
    * @param controlsAccess what {@code flotilla.access} comes to on this node
    * @throws IllegalArgumentException with the key, its value and the rule
    */
-  public static ZooKeeperSettings from(Config root, boolean controlsAccess, ProcessLimits limits) {
-    long countedBytes = ConnectionMemory.countedHeapBytes(root, limits);
+  public static ZooKeeperSettings from(Config root, boolean controlsAccess, ProcessLimits limits, ConnectionPool pool) {
+    Claim connections = Claim.read(SettingsReader.of(root), BLOCK + ".max-connections", MAX_COUNT, memoryOfConnection(root));
+    Claim watches = Claim.read(SettingsReader.of(root), BLOCK + ".max-watches", MAX_COUNT, WATCH);
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
     int maxFrameBytes = maxFrameBytes(block);
     Optional<TlsSettings> tls = TlsSettings.ofServer(root, TLS);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
-        maxConnections(block, countedBytes / (tls.isPresent() ? TLS_FACTOR : 1), limits.files()),
+        pool.newQuota(connections, limits.files().forZooKeeper()),
         maxFrameBytes,
         maxBytesInFlight(root, limits.heapBytes()),
         tls,
@@ -68,7 +69,7 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         maxFrameBytes,
         (int) port.maxBytesInFlight(),
         block.integer("max-sessions", 1, MAX_COUNT),
-        count(block, "max-watches", countedBytes / HEAP_BYTES_PER_WATCH),
+        pool.newQuota(watches),
         SuperUsers.read(root),
         controlsAccess,
         block.isOn("legacy-errors"),
@@ -76,14 +77,17 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
     return new ZooKeeperSettings(port, gateway);
   }
 
-  private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {
-    int wanted = count(block, "max-connections", heapBytes / HEAP_BYTES_PER_CONNECTION);
-    if (wanted > files.forZooKeeper()) {
-      LOG.atLevel(OpenFiles.severityOfShortage(block.isAuto("max-connections"), files.forZooKeeper())).log(
-          "The open-file limit of {} (ulimit -n) allows only {} connections of ZooKeeper's clients, instead of {}",
-          files.limit(), files.forZooKeeper(), wanted);
-    }
-    return Math.min(wanted, files.forZooKeeper());
+  /** The port's default budgets, and its spare connections. */
+  public static Memory fixedMemory(Config root, ProcessLimits limits) {
+    SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
+    long inFlightBytes = defaultBytesInFlight(block, limits.heapBytes());
+    Memory answersAndEvents = new Memory(2 * inFlightBytes + ARRIVING_BYTES, 0);
+    return PortSettings.memoryOfFrames(inFlightBytes, maxFrameBytes(block)).plus(answersAndEvents)
+        .plus(memoryOfConnection(root).times(TcpServer.SPARE_CONNECTIONS));
+  }
+
+  private static Memory memoryOfConnection(Config root) {
+    return CONNECTION.plus(ServerTls.memoryIf(TlsSettings.ofServer(root, TLS).isPresent()));
   }
 
   private static int maxFrameBytes(SettingsReader block) {
@@ -93,9 +97,16 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   /** It also limits the size of an answer. */
   public static long maxBytesInFlight(Config root, long heapBytes) {
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
-    long least = (long) MIN_FRAMES_IN_FLIGHT * maxFrameBytes(block);
-    return block.isAuto(IN_FLIGHT) ? Math.clamp(heapBytes / HEAP_SHARE, least, PortSettings.MAX_UNSENT_BYTES)
-        : block.size(IN_FLIGHT, least, PortSettings.MAX_UNSENT_BYTES);
+    return block.isAuto(IN_FLIGHT) ? defaultBytesInFlight(block, heapBytes)
+        : block.size(IN_FLIGHT, leastBytesInFlight(block), PortSettings.MAX_UNSENT_BYTES);
+  }
+
+  private static long defaultBytesInFlight(SettingsReader block, long heapBytes) {
+    return Math.clamp(heapBytes / HEAP_SHARE, leastBytesInFlight(block), PortSettings.MAX_UNSENT_BYTES);
+  }
+
+  private static long leastBytesInFlight(SettingsReader block) {
+    return (long) MIN_FRAMES_IN_FLIGHT * maxFrameBytes(block);
   }
 
   private static SaslUsers saslUsers(SettingsReader block) {
@@ -108,9 +119,5 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
     } catch (IllegalArgumentException unusable) {
       throw new IllegalArgumentException("%s.%s = %s".formatted(BLOCK, SASL_USERS, unusable.getMessage()), unusable);
     }
-  }
-
-  private static int count(SettingsReader block, String key, long byHeap) {
-    return block.isAuto(key) ? Math.clamp(byHeap, 1, MAX_COUNT) : block.integer(key, 1, MAX_COUNT);
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.zookeeper.wire.Identity;
@@ -15,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZooKeeperSettingsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "''|65536|10426",
-      "tls { certificate = a, key = b }|65536|2606",
+      "''|65536|9920",
+      "tls { certificate = a, key = b }|65536|2240",
       "''|1024|215",
       "max-connections = 50000|1000000|50000"})
-  void theConnectionsFitTheHeapAndTheOpenFiles(String block, long files, int connections) {
-    assertThat(read(block, files).port().maxConnections()).isEqualTo(connections);
+  void theConnectionsFitThePoolAndTheOpenFiles(String block, long files, int connections) {
+    assertThat(read(block, files).port().connections().limit()).isEqualTo(connections);
   }
 
   @ParameterizedTest
@@ -67,6 +69,7 @@ class ZooKeeperSettingsTest {
 
   private static ZooKeeperSettings read(String block, long files) {
     return ZooKeeperSettings.from(ConfigFactory.parseString("flotilla.zookeeper { port = 2181 \n %s }".formatted(block))
-        .withFallback(ConfigFactory.defaultReference()), false, new ProcessLimits(512 << 20, 384 << 20, new OpenFiles(files)));
+        .withFallback(ConfigFactory.defaultReference()), false, new ProcessLimits(512 << 20, 384 << 20, new OpenFiles(files)),
+        new ConnectionPool(new Memory(70 << 20, 256 << 20)));
   }
 }

@@ -86,7 +86,7 @@ public final class Gateway {
     alarms = new Alarms(replicas);
     health = new Health(group, replicas, leadership, alarms);
     answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), node.time()::nanos);
-    watchers = new WatcherCount(settings.maxWatchers());
+    watchers = new WatcherCount(settings.watchers());
     self = new Self(node.spawnOnLoops(behavior(node, settings, spoolFolder), "etcd-gateway"), node.time(), events);
   }
 

@@ -2,17 +2,19 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.net.Quota;
 
 /** Limits the watchers of a node. One with long keys counts several times. */
 final class WatcherCount {
   private static final int KEY_BYTES_OF_ONE = 256;
 
-  private final int max;
+  private final Quota quota;
   private long weight;
   private volatile int count;
 
-  WatcherCount(int max) {
-    this.max = max;
+  WatcherCount(Quota quota) {
+    this.quota = quota;
+    var _ = quota.holdUpTo(0); // After a restart of the node, the earlier watchers are gone.
   }
 
   /** Any thread may call this. */
@@ -21,12 +23,13 @@ final class WatcherCount {
   }
 
   void add(KeySpan keys) {
-    EtcdError.TOO_MANY_REQUESTS.unless(weight + weightOf(keys) <= max);
+    EtcdError.TOO_MANY_REQUESTS.unless(quota.tryHold(weight + weightOf(keys)));
     change(keys, 1);
   }
 
   void remove(KeySpan keys) {
     change(keys, -1);
+    var _ = quota.holdUpTo(weight);
   }
 
   private void change(KeySpan keys, int watchers) {

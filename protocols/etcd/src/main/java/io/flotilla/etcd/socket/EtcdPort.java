@@ -81,7 +81,7 @@ public final class EtcdPort implements Service {
     Optional<ServerTls> tls =
         settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
     ConnectionLimit limit = new ConnectionLimit(Places.SETTING,
-        () -> settings.maxConnections() + TcpServer.SPARE_CONNECTIONS, System::nanoTime);
+        open -> settings.connections().holdUpTo(open) + TcpServer.SPARE_CONNECTIONS, System::nanoTime);
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
     try {
       return new TcpServer(new TcpServer.Setup(loops.all(), address, BACKLOG, tls, Optional.of(limit)), protocol);

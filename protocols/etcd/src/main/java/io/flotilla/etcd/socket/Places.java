@@ -1,7 +1,7 @@
 package io.flotilla.etcd.socket;
 
+import io.flotilla.net.Quota;
 import io.flotilla.port.Link;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,30 +14,42 @@ final class Places {
 
   private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
 
-  private final int max;
-  private final Semaphore free;
+  private final Quota quota;
+  private int taken;
 
-  Places(int max) {
-    this.max = max;
-    this.free = new Semaphore(max);
+  /** The port's {@code ConnectionLimit} frees the quota's room when connections close. */
+  Places(Quota quota) {
+    this.quota = quota;
   }
 
-  boolean areTaken() {
-    return free.availablePermits() == 0;
+  synchronized boolean areTaken() {
+    return taken >= quota.limit();
   }
 
   /** Gives the connection a place until it closes, if one is free. Call it on the connection's thread. */
   void maybeGiveTo(Peer peer) {
-    if (!peer.hasPlace && free.tryAcquire()) {
+    if (!peer.hasPlace && tryTake()) {
       peer.hasPlace = true;
       peer.link.keepPlace();
-      var _ = peer.link.closed().thenRun(free::release);
+      var _ = peer.link.closed().thenRun(this::release);
     }
+  }
+
+  private synchronized boolean tryTake() {
+    boolean hasRoom = quota.tryHold(taken + 1L);
+    if (hasRoom) {
+      taken++;
+    }
+    return hasRoom;
+  }
+
+  private synchronized void release() {
+    taken--;
   }
 
   /** Closes a connection that is not a probe's, so that its client tries another node. */
   void turnAway(Link link) {
-    LOG.warn("The limit of {} connections is reached ({}), so new ones serve only probes", max, SETTING);
+    LOG.warn("The limit of {} connections is reached ({}), so new ones serve only probes", quota.limit(), SETTING);
     link.closeSoon();
   }
 }

@@ -38,7 +38,7 @@ final class Requests {
     this.settings = settings;
     this.gateway = gateway;
     this.metrics = metrics;
-    places = new Places(settings.maxConnections());
+    places = new Places(settings.connections());
     plain = new PlainRequests(gateway, metrics);
     calls = new FairBudget(settings.maxCalls(), 1, System::nanoTime); // So strangers cannot keep a client from its login.
     memory = new FairBudget(settings.maxBytesInFlight(), PortSettings.ALLOWANCE_BYTES, System::nanoTime);

@@ -22,10 +22,12 @@ import java.util.function.BooleanSupplier;
 
 /** Listens on a port, and gives each connection a virtual thread. Thread-safe. */
 public final class BlockingServer {
+  /** The direct memory that does not depend on the number of connections. */
+  public static final long FIXED_DIRECT_BYTES = Outbox.ALL_WIDE_BYTES + 2 * TcpServer.BUFFER_CHUNK_BYTES;
+
   private static final int BACKLOG = 1024;
   private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
   private static final int MIN_READ_BYTES = 8 << 10;
-  private static final int MAX_READ_BYTES = 128 << 10;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
 
   /** Answers requests, on many threads at once. */
@@ -41,8 +43,8 @@ public final class BlockingServer {
   private final TcpServer server;
 
   /** Throws an {@link IOException} if the port cannot be used. */
-  public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, Duration silenceTimeout,
-      Handler handler, BooleanSupplier admitsClients) throws IOException {
+  public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, int withLargeBuffers,
+      Duration silenceTimeout, Handler handler, BooleanSupplier admitsClients) throws IOException {
     TcpServer.Setup setup = new TcpServer.Setup(loops.all(), address, BACKLOG,
         tls.map(files -> new ServerTls(files, false)), Optional.of(limit));
     server = listen(setup, new TcpServer.Protocol() {
@@ -58,7 +60,10 @@ public final class BlockingServer {
 
       @Override
       public CompletionStage<?> serve(Link link) {
-        Connection connection = new Connection(link, silenceTimeout, handler);
+        Buffers buffers = connections.size() < withLargeBuffers ? Buffers.LARGE : Buffers.SMALL;
+        link.channel().config()
+            .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, buffers.readBytes));
+        Connection connection = new Connection(link, buffers, silenceTimeout, handler);
         connections.add(connection);
         return connection.start().thenRun(() -> connections.remove(connection));
       }
@@ -77,9 +82,7 @@ public final class BlockingServer {
   private static void setBuffers(ServerBootstrap bootstrap) {
     bootstrap
         .childOption(ChannelOption.ALLOCATOR, new PooledByteBufAllocator(true, THREADS, THREADS,
-            PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(), 0, 0, false))
-        .childOption(ChannelOption.RECVBUF_ALLOCATOR,
-            new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES));
+            PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(), 0, 0, false));
   }
 
   public int port() {

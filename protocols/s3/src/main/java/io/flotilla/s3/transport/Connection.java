@@ -23,13 +23,13 @@ final class Connection {
   private volatile boolean isBusy;
   private volatile boolean isStopping;
 
-  Connection(Link link, Duration silenceTimeout, BlockingServer.Handler handler) {
+  Connection(Link link, Buffers buffers, Duration silenceTimeout, BlockingServer.Handler handler) {
     this.link = link;
     this.client = ClientAddress.of(link.peer());
     this.handler = handler;
     silenceNanos = silenceTimeout.toNanos();
-    inbox = new Inbox(link.channel());
-    outbox = new Outbox(link.channel(), silenceNanos);
+    inbox = new Inbox(link.channel(), buffers.inboxBytes);
+    outbox = new Outbox(link.channel(), buffers.writeBytes, silenceNanos);
     link.channel().pipeline().addLast(inbox);
   }
 

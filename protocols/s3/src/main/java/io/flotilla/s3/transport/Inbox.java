@@ -16,11 +16,11 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Hands received bytes from Netty's thread to the connection's. While it is full, the socket is not read. */
 final class Inbox extends ChannelInboundHandlerAdapter {
-  private static final int FULL_BYTES = 192 << 10;
   /** Otherwise many tiny records of TLS could fill the heap. */
   private static final int OVERHEAD_BYTES = 256;
 
   private final Channel channel;
+  private final int fullBytes;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final ArrayDeque<ByteBuf> buffers = new ArrayDeque<>();
@@ -28,8 +28,9 @@ final class Inbox extends ChannelInboundHandlerAdapter {
   private boolean isPaused;
   private boolean hasEnded;
 
-  Inbox(Channel channel) {
+  Inbox(Channel channel, int fullBytes) {
     this.channel = channel;
+    this.fullBytes = fullBytes;
   }
 
   @Override
@@ -43,7 +44,7 @@ final class Inbox extends ChannelInboundHandlerAdapter {
       }
       buffers.add(buffer);
       heldBytes += buffer.capacity() + OVERHEAD_BYTES;
-      if (heldBytes >= FULL_BYTES) {
+      if (heldBytes >= fullBytes) {
         isPaused = true;
         channel.config().setAutoRead(false);
       }

@@ -12,13 +12,16 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends responses of known lengths. It fills one buffer while Netty sends another. A small response needs one write. */
 final class Outbox extends OutputStream implements DirectOutput {
-  private static final int BUFFER_BYTES = 160 << 10;
   /** Each buffer costs two switches between threads. So large downloads are much faster with buffers of this many times the size. */
   private static final int WIDE = 6;
+  private static final int MAX_WIDE_RESPONSES = 8;
   /** For the whole JVM, as is the limit of direct memory. */
-  private static final Semaphore WIDE_RESPONSES = new Semaphore(8);
+  private static final Semaphore WIDE_RESPONSES = new Semaphore(MAX_WIDE_RESPONSES);
+
+  static final long ALL_WIDE_BYTES = 2L * MAX_WIDE_RESPONSES * WIDE * Buffers.LARGE.writeBytes;
 
   private final Channel channel;
+  private final int bufferBytes;
   private final long silenceNanos;
   private ClientWaits waits = ClientWaits.IGNORED;
   private ChannelFuture lastWrite;
@@ -32,8 +35,9 @@ final class Outbox extends OutputStream implements DirectOutput {
   private boolean hasSent;
   private boolean isBroken;
 
-  Outbox(Channel channel, long silenceNanos) {
+  Outbox(Channel channel, int bufferBytes, long silenceNanos) {
     this.channel = channel;
+    this.bufferBytes = bufferBytes;
     this.silenceNanos = silenceNanos;
     lastWrite = channel.newSucceededFuture();
   }
@@ -47,7 +51,7 @@ final class Outbox extends OutputStream implements DirectOutput {
     discardUnsent();
     hasSent = false;
     missingBytes = head.length + bodyBytes;
-    width = bodyBytes > 4L * WIDE * BUFFER_BYTES && WIDE_RESPONSES.tryAcquire() ? WIDE : 1;
+    width = bodyBytes > 4L * WIDE * bufferBytes && WIDE_RESPONSES.tryAcquire() ? WIDE : 1;
     write(head);
   }
 
@@ -102,7 +106,7 @@ final class Outbox extends OutputStream implements DirectOutput {
 
   private ByteBuf buffer() {
     if (filling == null) {
-      filling = channel.alloc().directBuffer((int) Math.min(missingBytes, (long) width * BUFFER_BYTES));
+      filling = channel.alloc().directBuffer((int) Math.min(missingBytes, (long) width * bufferBytes));
     }
     return filling;
   }

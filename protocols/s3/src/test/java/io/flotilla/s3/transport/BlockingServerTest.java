@@ -43,7 +43,7 @@ class BlockingServerTest {
 
   private void start(Duration silenceTimeout) throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls,
-        new ConnectionLimit("test", () -> 2, System::nanoTime), silenceTimeout, exchange -> {
+        new ConnectionLimit("test", () -> 2, System::nanoTime), 1, silenceTimeout, exchange -> {
           try {
             handle(exchange);
           } catch (IOException e) {

@@ -43,7 +43,7 @@ final class GatewayContext {
     this.events = events;
     this.requests = requests;
     this.soon = soon;
-    subscriptions = new Subscriptions(settings.maxWatches());
+    subscriptions = new Subscriptions(settings.watches());
     feed = new Feed(tree, subscriptions);
     renewals = new Renewals(tree, clock);
     writeBatcher = new WriteBatcher(soon);

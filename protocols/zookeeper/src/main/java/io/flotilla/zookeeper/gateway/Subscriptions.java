@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.net.Quota;
 import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Watch;
@@ -20,15 +21,16 @@ final class Subscriptions {
   private static final int PATH_BYTES_PER_WATCH = 96;
   private static final int LAST_NARROW_CHAR = 0xFF;
 
-  private final int maxWatches;
+  private final Quota quota;
   private final Map<Watch, Set<RequestBatches>> subscribers = new LinkedHashMap<>();
   /** How many subscriptions are recursive, by the length of their paths. */
   private final Map<Integer, Integer> recursiveByLength = new HashMap<>();
   private int count;
   private long weight;
 
-  Subscriptions(int maxWatches) {
-    this.maxWatches = maxWatches;
+  Subscriptions(Quota quota) {
+    this.quota = quota;
+    var _ = quota.holdUpTo(0); // After a restart of the node, the earlier watches are gone.
   }
 
   void add(Watch watch, RequestBatches subscriber) {
@@ -49,6 +51,7 @@ final class Subscriptions {
     int length = watch.path().length();
     count += change;
     weight += change * (1L + heapBytesOf(watch.path()) / PATH_BYTES_PER_WATCH);
+    var _ = quota.holdUpTo(weight);
     if (watch.kind() == Watch.Kind.RECURSIVE) {
       recursiveByLength.merge(length, change, Integer::sum);
       recursiveByLength.remove(length, 0);
@@ -88,7 +91,7 @@ final class Subscriptions {
   }
 
   boolean isOverLimit() {
-    return weight > maxWatches;
+    return !quota.tryHold(weight);
   }
 
   int count() {

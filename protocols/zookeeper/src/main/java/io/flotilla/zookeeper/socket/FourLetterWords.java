@@ -92,7 +92,7 @@ public final class FourLetterWords {
         minSessionTimeout=%d
         maxSessionTimeout=%d
         serverId=%s
-        """, port.port(), port.tls().isPresent() ? port.port() : -1, gateway.minSessionTimeout().toMillis() / 2, port.maxConnections(),
+        """, port.port(), port.tls().isPresent() ? port.port() : -1, gateway.minSessionTimeout().toMillis() / 2, port.connections().limit(),
         gateway.minSessionTimeout().toMillis(), gateway.maxSessionTimeout().toMillis(), nodeId);
   }
 

@@ -61,7 +61,7 @@ final class OpenSockets {
 
   /** False if the port has too many connections. */
   boolean maybeAdd(NettySocket socket) {
-    return open.size() < settings.maxConnections() && open.add(socket);
+    return settings.connections().tryHold(open.size() + 1L) && open.add(socket);
   }
 
   /** The oldest spare connection makes room, so silent ones cannot lock a probe out. */
@@ -78,6 +78,7 @@ final class OpenSockets {
 
   void onClosed(NettySocket socket, CloseReason reason) {
     open.remove(socket);
+    var _ = settings.connections().holdUpTo(open.size());
     spare.remove(socket);
     closed.merge(reason, 1L, Long::sum);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.codec.Level;
+import io.flotilla.net.Quota;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.tree.TreeCommand;
@@ -53,7 +54,7 @@ class HeldFramesTest implements TreeCalls {
   private boolean isLeaderOld;
   private Consumer<TreeCommand> afterRefusal = _ -> {};
   private final GatewayContext gateway = new GatewayContext(
-      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false, false, false),
+      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, new Quota.Fixed(100), List.of(), false, false, false),
       this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, served::add, tasks::add);
 
   @Test

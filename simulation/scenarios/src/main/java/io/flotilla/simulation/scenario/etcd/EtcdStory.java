@@ -19,6 +19,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Request;
+import io.flotilla.net.Quota;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.Node;
@@ -81,7 +82,7 @@ final class EtcdStory {
 
   private EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes, Access access) {
     this.world = world;
-    settings = new GatewaySettings(Duration.ofSeconds(3), 128, 1_000, maxAnswerBytes, SWEEP_DELAY, Optional.empty());
+    settings = new GatewaySettings(Duration.ofSeconds(3), 128, new Quota.Fixed(1_000), maxAnswerBytes, SWEEP_DELAY, Optional.empty());
     model = new ModelStore(world);
     kv = new KvClient(this);
     cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits, access));

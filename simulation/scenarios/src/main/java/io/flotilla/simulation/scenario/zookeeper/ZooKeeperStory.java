@@ -5,6 +5,7 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.net.Quota;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.LinkConditions;
@@ -72,7 +73,7 @@ final class ZooKeeperStory {
 
     GatewaySettings gateway() {
       return new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT, ModelTree.CONTAINER_DELAY, maxFrameBytes,
-          4 * maxFrameBytes, 1_000, 10_000, List.of(), false, false, hasLocalReads);
+          4 * maxFrameBytes, 1_000, new Quota.Fixed(10_000), List.of(), false, false, hasLocalReads);
     }
   }
 

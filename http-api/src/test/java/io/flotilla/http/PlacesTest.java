@@ -1,0 +1,65 @@
+package io.flotilla.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.net.ConnectionPool;
+import io.flotilla.net.Memory;
+import io.flotilla.net.Quota;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class PlacesTest {
+  private static final int SPARE = 2;
+
+  private final ConnectionPool pool = new ConnectionPool(new Memory(64, 0));
+  private int open;
+
+  private Quota pooled() {
+    return pool.newQuota(new ConnectionPool.Claim("a setting", OptionalInt.empty(), new Memory(1, 0)));
+  }
+
+  private boolean connect(Places places) {
+    return places.roomFor(++open) >= open && places.admit();
+  }
+
+  private void watch(Places places, int count) {
+    for (int number = 0; number < count; number++) {
+      assertThat(connect(places) && places.tryAddWatcher()).isTrue();
+    }
+  }
+
+  @Test
+  void connectionsThatStayAfterTheirLongPollsKeepTheirMemoryAndTakeNoSparePlaces() {
+    Places places = new Places(new ConnectionBudget(new Quota.Fixed(1), pooled(), 100, SPARE));
+    watch(places, 10);
+
+    for (int poll = 0; poll < 10; poll++) {
+      places.removeWatcher();
+    }
+
+    assertThat(connect(places)).isFalse();
+    assertThat(places.roomFor(open)).isEqualTo(10 + SPARE);
+    assertThat(pool.free().heapBytes()).isEqualTo(64 - 9);
+  }
+
+  @Test
+  void aWatcherCountsOnceAndLeavesTheMinimumOfConnections() {
+    Places places = new Places(new ConnectionBudget(pooled(), pooled(), 100, SPARE));
+    watch(places, 62);
+
+    assertThat(connect(places)).isTrue();
+    assertThat(places.hasRoomForWatcher()).isFalse();
+    assertThat(connect(places)).isTrue();
+    assertThat(connect(places)).isFalse();
+  }
+
+  @Test
+  void connectionsAndWatchersShareTheOpenFiles() {
+    Places places = new Places(new ConnectionBudget(pooled(), pooled(), 4, SPARE));
+    watch(places, 3);
+
+    assertThat(connect(places)).isTrue();
+    assertThat(connect(places)).isFalse();
+    assertThat(places.roomFor(50)).isEqualTo(4 + SPARE);
+  }
+}
