@@ -61,7 +61,7 @@ final class IdleSessions {
   }
 
   /** The histogram follows a full collection. Its last line ends with the total. */
-  private static long liveBytes(List<String> pids) throws IOException {
+  static long liveBytes(List<String> pids) throws IOException {
     long bytes = 0;
     for (String pid : pids) {
       String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
