@@ -50,7 +50,8 @@ public final class UpgradeScenarios {
         new Scenario("UP4", "NewClusterAndNewGroup", UpgradeScenarios::newClusterAndNewGroup),
         new Scenario("UP5", "NewGroupBeforeFinish", UpgradeScenarios::newGroupBeforeFinish),
         new Scenario("UP6", "NewcomerLeadsNewCluster", UpgradeScenarios::newcomerLeads),
-        new Scenario("UP7", "FollowerCommitsARaise", world -> new OfferedRaiseScenario(world).play()));
+        new Scenario("UP7", "FollowerCommitsARaise", world -> new OfferedRaiseScenario(world).play()),
+        new Scenario("UP8", "TopNamesMissingNodes", world -> new TopScenario(world).play()));
   }
 
   /** The nodes get the new program one by one, and one goes back and forth. After {@code finish}, no old program takes part. */
