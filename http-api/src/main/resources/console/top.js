@@ -4,7 +4,7 @@ import { get, link, query } from './api.js';
 import { button } from './controls.js';
 import { html } from './dom.js';
 import { byNumber, bytes, count, someIds } from './format.js';
-import { card, empty, figures, heading, keyText, long, marked, note, notice, numeric, progress, table } from './widgets.js';
+import { card, empty, figures, heading, keyText, marked, note, notice, numeric, progress, table } from './widgets.js';
 
 const PORTS = { rest: 'REST', etcd: 'etcd', zookeeper: 'ZooKeeper', s3: 'S3' };
 const LISTS = [
@@ -22,7 +22,7 @@ export function busiest({ parameters }) {
     const nodes = someIds(survey.nodes.map(node => node.id));
     const about = `The busiest clients and keys of the last minute${nodes && `, on ${nodes}`}.`;
     return [heading('h1', { title: 'Top', about }), switches({ by, port }),
-      missing(survey.silentNodes, 'These nodes do not respond.'),
+      missing(survey.silentNodes, 'No response within two seconds.'),
       missing(survey.unaskedNodes, 'Until the upgrade is finished, each node shows only its own requests.'),
       survey.ports.length > 0 ? traffic(survey, by) : nodes && noTraffic(port)];
   };
@@ -46,7 +46,8 @@ const traffic = (survey, by) => [
   figures(Object.fromEntries(survey.ports.map(total =>
     [`${PORTS[total.port]} requests`, [count(total.requests), ' ', html.small(bytes(total.bytes))]]))),
   html.div({ class: 'busiest' }, LISTS.map(list => listCard(list, survey, by))),
-  note('Bytes include requests and responses. With over 100 clients or prefixes, counts can be too low.')];
+  note('A share is of its port’s total. Bytes include requests and responses. ',
+    'With over 100 clients or prefixes, counts can be too low.')];
 
 function listCard({ field, title, column, about }, survey, by) {
   const cells = row => {
@@ -54,6 +55,6 @@ function listCard({ field, title, column, about }, survey, by) {
     return [row.name ? keyText(row.name) : marked('quiet', 'anonymous'), PORTS[row.port], count(row.requests),
       bytes(row.bytes), progress(`Share of the port's ${by}`, share, `${Math.round(100 * share)}%`)];
   };
-  return card({ title, about }, table([column, 'Port', numeric('Requests'), numeric('Bytes'), long('Share of port')],
+  return card({ title, about }, table([column, 'Port', numeric('Requests'), numeric('Bytes'), numeric('Share')],
     survey[field].map(cells), empty(`No ${title.toLowerCase()}`)));
 }

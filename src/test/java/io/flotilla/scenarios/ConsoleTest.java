@@ -386,6 +386,25 @@ class ConsoleTest {
     }
   }
 
+  /** It runs early, so that the keys of other tests do not fill the list. */
+  @Test
+  @Order(0)
+  void topShowsAHostileKeyOfAnotherNodeAsText() throws IOException {
+    String request = "/v1/kv/%3Cimg%20src=x%3E%0A%1B%5B2J%2F" + "x".repeat(100);
+    String shown = "<img src=x>\\n\\u001b[2J/";
+    open("top?port=s3");
+    List.of("on n1, n2 and n3", "No S3 requests in the last minute").forEach(browser::awaitText);
+    browser.check("top-empty");
+
+    browser.press("All");
+    Await.until("the screen shows the key", () -> cluster.get("n2", request).statusCode() == 404 && browser.text().contains(shown));
+    browser.press("By bytes");
+    browser.awaitText("alice REST");
+    browser.check("top");
+    Await.until("the command shows the key",
+        () -> cluster.get("n2", request).statusCode() == 404 && Cli.run(folder, "top").out().contains(shown));
+  }
+
   @Test
   @Order(5)
   void anAdministratorManagesUsersTokensAndS3Keys() throws IOException {
@@ -408,6 +427,7 @@ class ConsoleTest {
       Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
           "jobs", "Jobs The user shop has no permission", "shards", "Shards The user shop has no permission",
           "registers?name=secret", "You may not read this register",
+          "top", "Top The user shop has no permission",
           "files", "Files The user shop has no permission",
           "access", "Access The user shop has no permission",
           "zookeeper", "ZooKeeper The user shop has no permission").forEach((screen, text) -> {
@@ -462,6 +482,8 @@ class ConsoleTest {
     }
     cluster.kill(List.of("n2", "n3"));
     browser.awaitText("No leader for");
+    browser.press("Top");
+    List.of("Not counted: n2, n3", "alice REST").forEach(browser::awaitText);
     cluster.kill("n1");
     browser.awaitText("Open n3");
   }

@@ -37,7 +37,7 @@ class TopCommandTest {
         PORT  REQUESTS  BYTES  SHARE  KEY PREFIX
         etcd  20        1 B    1%     a\\n\\u001b[2J%s
 
-        Not counted, because they do not respond: n3.
+        Not counted (no response): n3.
         """);
   }
 

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla top}: the busiest clients and key prefixes. */
 @Command(name = "top",
-    description = {"Shows the busiest users, addresses, connections and key prefixes of the last minute.",
-      "It adds up all nodes, and needs the permission admin."},
+    description = {"Shows the busiest clients and key prefixes of the last minute.",
+      "It adds up all nodes, and needs the admin permission."},
     footer = {"", "A share is of the port's total. Bytes include requests and responses. A key counts for its first "
         + "segment, and for its first two. With over 100 clients or prefixes, counts can be too low.", "",
       "Exit status: 0 success, even if some nodes are not counted, 1 failed, 2 wrong usage."})
@@ -61,7 +61,7 @@ public final class TopCommand implements Callable<Integer> {
   private String textOf(JsonNode top) {
     return Stream.of(totals(top), table(top, "users", "USER"), table(top, "addresses", "ADDRESS"),
             table(top, "connections", "CONNECTION"), table(top, "prefixes", "KEY PREFIX"),
-            missing(top.path("silentNodes"), "Not counted, because they do not respond"),
+            missing(top.path("silentNodes"), "Not counted (no response)"),
             missing(top.path("unaskedNodes"), "Not counted until 'flotilla upgrade finish', so ask each with --endpoint"))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining(System.lineSeparator().repeat(2)));
   }
