@@ -45,7 +45,7 @@ public final class TopRoutes {
       Optional<ClientPort> port = choice(query, "port", ClientPort.values(), ClientPort::label);
       int limit = (int) query.number("limit", 1, TopProtocol.MAX_ROWS).orElse(DEFAULT_LIMIT);
       return surveys.gather(new Ranking(by, port), limit).thenApply(survey -> Answers.json(jsonOf(survey)));
-    }));
+    }).asWaiting());
   }
 
   private static <T> Optional<T> choice(QueryParameters query, String name, T[] values, Function<T, String> labelOf) {

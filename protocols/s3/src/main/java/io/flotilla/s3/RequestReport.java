@@ -13,7 +13,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Reports one request to the node's {@link RequestListener}. A large transfer that lasts becomes a stream: its bytes are
- * reported as they flow, and it is not slow. Otherwise a download of an hour would be invisible until its end.
+ * reported as they flow, and it is slow only if the node fails it. Otherwise a download of an hour would be invisible
+ * until its end.
  */
 final class RequestReport implements ClientWaits {
   private static final long STREAM_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
@@ -72,7 +73,8 @@ final class RequestReport implements ClientWaits {
   /** {@code isBrokenOff}: the store has failed after the response had begun. */
   void onEnded(boolean isBrokenOff) {
     int status = isBrokenOff ? S3Error.INTERNAL_ERROR.status() : exchange.status();
-    send(kind, isBrokenOff || exchange.isAnswered() ? Integer.toString(status) : "disconnected");
+    boolean hasFailed = status >= S3Error.INTERNAL_ERROR.status();
+    send(hasFailed ? Kind.TIMED : kind, isBrokenOff || exchange.isAnswered() ? Integer.toString(status) : "disconnected");
   }
 
   private void send(Kind as, String status) {

@@ -55,7 +55,7 @@ class S3ReportsTest {
     report.onCall("Call", S3Target.parse(exchange.target()));
     try {
       exchange.body().transferTo(OutputStream.nullOutputStream());
-      exchange.respond(new ResponseHead(200), new byte[0]);
+      exchange.respond(new ResponseHead(exchange.target().endsWith("failing") ? 503 : 200), new byte[0]);
     } finally {
       report.onEnded(false);
     }
@@ -87,6 +87,14 @@ class S3ReportsTest {
     assertThat(first.kind()).isEqualTo(Kind.STREAMED);
     assertThat(last).returns(Kind.WAITING, ServedRequest::kind).returns("disconnected", ServedRequest::status);
     assertThat(first.requestBytes() + last.requestBytes()).isEqualTo((long) "/b/k".length() + LARGE_BYTES);
+  }
+
+  @Test
+  void aLongTransferThatTheNodeFailsCanBeSlow() throws Exception {
+    duration = Duration.ofMinutes(1);
+    send("/b/failing", LARGE_BYTES, LARGE_BYTES);
+    assertThat(served.take().kind()).isEqualTo(Kind.STREAMED);
+    assertThat(served.take()).returns(Kind.TIMED, ServedRequest::kind).returns("503", ServedRequest::status);
   }
 
   private void send(String target, int statedBytes, int sentBytes) throws IOException {

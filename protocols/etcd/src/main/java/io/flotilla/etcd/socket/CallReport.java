@@ -2,6 +2,7 @@ package io.flotilla.etcd.socket;
 
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.User;
@@ -19,7 +20,7 @@ import java.util.Arrays;
 final class CallReport {
   private final RequestListener listener;
   private final ClientAddress address;
-  private final long openedNanos = System.nanoTime();
+  private long beganNanos = System.nanoTime();
   private Kind kind = Kind.TIMED;
   private String operation = "unknown";
   private String key = "";
@@ -28,6 +29,8 @@ final class CallReport {
   private long requestBytes;
   private long responseBytes;
   private boolean isCounted;
+  /** A stream of lease renewals has one that is timed. Those that arrive before its answer only count. */
+  private boolean isRenewing;
   private boolean hasKey;
   private boolean hasEnded;
 
@@ -64,7 +67,10 @@ final class CallReport {
     if (request instanceof CompactionRequest compaction && compaction.physical()) {
       kind = Kind.WAITING;
     }
-    if (kind == Kind.WAITING) {
+    if (request instanceof LeaseKeepAliveRequest && !isRenewing) {
+      isRenewing = true;
+      beganNanos = System.nanoTime();
+    } else if (kind == Kind.WAITING) {
       send(kind, own, "");
     }
   }
@@ -77,14 +83,19 @@ final class CallReport {
 
   void onSent(long bytes) {
     responseBytes += bytes;
-    if (isCounted) {
+    if (isRenewing) {
+      isRenewing = false;
+      send(Kind.TIMED, key, Code.OK.name());
+    } else if (isCounted) {
       send(Kind.STREAMED, key, "");
     }
   }
 
   /** Only the first end counts. */
   void onEnded(Code code) {
-    if (!isCounted) {
+    if (isRenewing) {
+      send(Kind.TIMED, key, code.name());
+    } else if (!isCounted) {
       send(kind, key, code.name());
     }
     hasEnded = true;
@@ -93,7 +104,7 @@ final class CallReport {
   private void send(Kind as, String usedKey, String status) {
     if (!hasEnded) {
       listener.onServed(new ServedRequest(ClientPort.ETCD, as, operation, usedKey, user, address, requestBytes,
-          responseBytes, status, System.nanoTime() - openedNanos));
+          responseBytes, status, System.nanoTime() - beganNanos));
       isCounted = true;
       requestBytes = 0;
       responseBytes = 0;

@@ -65,6 +65,15 @@ class CallReportTest {
   }
 
   @Test
+  void aRenewalIsTimedUntilItsAnswerOrTheEndOfItsStream() {
+    receive(Method.LEASE_KEEP_ALIVE, "{'ID':1}");
+    report.onSent(5);
+    receive(Method.LEASE_KEEP_ALIVE, "{'ID':1}");
+    report.onEnded(Code.CANCELLED);
+    assertThat(served).containsExactly("TIMED LeaseKeepAlive [] 10 5 OK", "TIMED LeaseKeepAlive [] 10 0 CANCELLED");
+  }
+
+  @Test
   void aBinaryKeyKeepsItsFirstBytes() {
     byte[] key = new byte[1 << 20];
     key[0] = -1;
