@@ -40,7 +40,7 @@ public final class ConnectionPool {
 
   /** What any quota can take now, beyond its minimum. */
   public synchronized Memory free() {
-    return free;
+    return free.atLeast(Memory.NONE);
   }
 
   /** Takes 1/{@code fraction} of the pool forever, for a limit that cannot vary. Returns the number of things that it is for. */
@@ -67,18 +67,21 @@ public final class ConnectionPool {
           .log("The open-file limit (ulimit -n) caps {} at {}", claim.setting, maxFiles);
     }
     int max = Math.min(wantedBy(claim), maxFiles);
-    return claim.explicit.isPresent() ? new Quota.Fixed(max) : new Pooled(claim.each, max);
+    return new Pooled(claim, max);
   }
 
   private final class Pooled implements Quota {
     private final Memory each;
+    /** An explicit limit applies even if the pool is empty. */
+    private final boolean mayOverdraw;
     private final int minimum;
     private final int max;
     /** The things whose memory it has taken from the pool. Never below the minimum. */
     private int paid;
 
-    Pooled(Memory each, int max) {
-      this.each = each;
+    Pooled(Claim claim, int max) {
+      this.each = claim.each;
+      this.mayOverdraw = claim.explicit.isPresent();
       this.max = max;
       minimum = setAside(each, MINIMUM_FRACTION, 1, max);
       paid = minimum;
@@ -105,7 +108,7 @@ public final class ConnectionPool {
     @Override
     public int limit() {
       synchronized (ConnectionPool.this) {
-        return paid + Math.min(max - paid, free.countOf(each));
+        return mayOverdraw ? max : paid + Math.min(max - paid, free.countOf(each));
       }
     }
   }

@@ -14,7 +14,7 @@ public interface Quota {
   /** The most things that it could hold now. */
   int limit();
 
-  /** An explicit limit. It is independent of the {@link ConnectionPool}. */
+  /** A limit that takes nothing from a {@link ConnectionPool}. */
   record Fixed(int limit) implements Quota {
     @Override
     public int holdUpTo(long count) {

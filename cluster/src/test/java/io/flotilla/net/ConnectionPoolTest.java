@@ -48,12 +48,15 @@ class ConnectionPoolTest {
   }
 
   @Test
-  void anExplicitLimitIsIndependentOfThePool() {
+  void anExplicitLimitIsNeverLoweredButWhatItHoldsCounts() {
     Quota explicit = pool.newQuota(new ConnectionPool.Claim("a setting", OptionalInt.of(500), ONE));
 
+    assertThat(first.limit()).isEqualTo(300);
+    assertThat(explicit.holdUpTo(100)).isEqualTo(100);
+    assertThat(first.holdUpTo(1000)).isEqualTo(210);
     assertThat(explicit.holdUpTo(1000)).isEqualTo(500);
-    assertThat(first.holdUpTo(1000)).isEqualTo(310);
-    assertThat(explicit.limit()).isEqualTo(500);
+    assertThat(first.holdUpTo(1000)).isEqualTo(210);
+    assertThat(second.limit()).isEqualTo(10);
   }
 
   @Test

@@ -38,8 +38,18 @@ public record ConnectionBudget(Quota served, Quota watchers, int maxFiles, int s
     int spare = pool.setAside(SPARE_CONNECTION.plus(tls), ConnectionPool.MINIMUM_FRACTION, TcpServer.SPARE_CONNECTIONS,
         Math.min(MAX_SPARE, share / SPARE_PART));
     int files = share - spare;
-    // Watchers stay for hours, so they must leave files for other requests.
-    int keptFiles = Math.min(pool.wantedBy(served), files / 2);
+    int keptFiles = Math.min(pool.wantedBy(served), filesKeptFromWatchers(served, watchers, files));
     return new ConnectionBudget(pool.newQuota(served, files), pool.newQuota(watchers, files - keptFiles), files, spare);
+  }
+
+  /** Watchers stay for hours, so they must leave files for other requests: half, unless an explicit limit fits. */
+  private static int filesKeptFromWatchers(Claim served, Claim watchers, int files) {
+    int most = files - files / ConnectionPool.MINIMUM_FRACTION;
+    int explicitServed = served.explicit().orElse(Integer.MAX_VALUE);
+    int explicitWatchers = watchers.explicit().orElse(Integer.MAX_VALUE);
+    if (explicitServed <= most) {
+      return explicitServed;
+    }
+    return explicitWatchers <= most ? files - explicitWatchers : files / 2;
   }
 }

@@ -40,6 +40,9 @@ public final class Places {
 
   synchronized boolean tryAddWatcher() {
     watchers++;
+    // The watcher gets its connection's room first. Otherwise unused connections could take it.
+    heldConnections = budget.served().holdUpTo(heldConnections - 1L);
+    var _ = budget.watchers().tryHold(watchers);
     settle();
     if (heldWatchers < watchers) {
       removeWatcher();

@@ -54,6 +54,17 @@ class PlacesTest {
   }
 
   @Test
+  void unusedConnectionsDoNotLockWatchersOut() {
+    Places places = new Places(new ConnectionBudget(pooled(), pooled(), 100, SPARE));
+    assertThat(places.roomFor(62 + SPARE)).isEqualTo(62 + SPARE);
+
+    for (int watcher = 0; watcher < 30; watcher++) {
+      var _ = places.roomFor(100);
+      assertThat(places.admit() && places.tryAddWatcher()).isTrue();
+    }
+  }
+
+  @Test
   void connectionsAndWatchersShareTheOpenFiles() {
     Places places = new Places(new ConnectionBudget(pooled(), pooled(), 4, SPARE));
     watch(places, 3);
