@@ -14,8 +14,9 @@ public enum Opcode {
   CREATE_CONTAINER(19), CREATE_TTL(21), MULTI_READ(22), AUTH(100), SET_WATCHES(101), SASL(102), GET_EPHEMERALS(103),
   GET_ALL_CHILDREN_NUMBER(104), SET_WATCHES2(105), ADD_WATCH(106), WHO_AM_I(107), CLOSE_SESSION(-11);
 
+  /** An unmodifiable map would search through these consecutive keys, several times for each request. */
   private static final Map<Integer, Opcode> BY_NUMBER =
-      Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Opcode::number, opcode -> opcode));
+      Arrays.stream(values()).collect(Collectors.toMap(Opcode::number, opcode -> opcode));
 
   private final int number;
   private final String title;
