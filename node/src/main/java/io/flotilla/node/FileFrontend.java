@@ -7,6 +7,7 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
@@ -129,7 +130,7 @@ final class FileFrontend implements ServiceFrontend {
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
   private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, NodeContext node) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, node.requests(), node.admission()::isOpen);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, NodeHealth.requestsOf(node), node.admission()::isOpen);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

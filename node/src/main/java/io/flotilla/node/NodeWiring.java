@@ -53,6 +53,7 @@ import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
+import io.flotilla.traffic.RequestMonitor;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -116,7 +117,7 @@ final class NodeWiring {
     SpaceReclaimer.of(node).orElseThrow().start();
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
-    SlowRequestMetrics.bindTo(metrics, node.requests());
+    SlowRequestMetrics.bindTo(metrics, NodeHealth.requestsOf(node));
     WriteMetrics.bindTo(metrics, core.routerRun());
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
@@ -130,12 +131,13 @@ final class NodeWiring {
   private void watchDelays(NodeContext node) {
     Timer lag = Timer.builder("flotilla.loop.lag")
         .description("Samples of the time for which an actor has waited for its event loop").register(metrics);
+    RequestMonitor requests = NodeHealth.requestsOf(node);
     LoopWatch.start(system, nanos -> {
       lag.record(nanos, TimeUnit.NANOSECONDS);
-      node.requests().onLoopLag(nanos);
-      node.requests().onDiskDelay(NodeHealth.watchdogOf(node).diskWaitNanos()); // A hung disk reports no sync.
+      requests.onLoopLag(nanos);
+      requests.onDiskDelay(NodeHealth.watchdogOf(node).diskWaitNanos()); // A hung disk reports no sync.
     });
-    RocksPersistence.get(system).reportSyncsTo(node.requests()::onDiskDelay);
+    RocksPersistence.get(system).reportSyncsTo(requests::onDiskDelay);
   }
 
   private void showPool(String memory, Supplier<Number> freeBytes) {
@@ -201,7 +203,7 @@ final class NodeWiring {
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
     return HttpServer.start(system, EventLoops.of(system), new HttpServer.Setup(http, routes, credentials, core::identity,
-        core.context().admission(), metrics, core.context().requests()));
+        core.context().admission(), metrics, NodeHealth.requestsOf(core.context())));
   }
 
   List<Route> routes() {

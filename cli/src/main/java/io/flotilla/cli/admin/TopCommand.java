@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Tables;
-import io.flotilla.cluster.top.Ranking.Measure;
 import io.flotilla.cluster.top.TopProtocol;
 import io.flotilla.traffic.ClientPort;
 import java.io.IOException;
@@ -28,6 +27,14 @@ import picocli.CommandLine.Spec;
         + "segment, and for its first two. With over 100 clients or prefixes, counts can be too low.", "",
       "Exit status: 0 success, even if some nodes are not counted, 1 failed, 2 wrong usage."})
 public final class TopCommand implements Callable<Integer> {
+  private enum Measure {
+    REQUESTS, BYTES;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   @Spec
   private CommandSpec spec;
 

@@ -93,8 +93,7 @@ public final class NodeContext {
     return admission;
   }
 
-  /** The ports report their requests here. */
-  public RequestMonitor requests() {
+  RequestMonitor requests() {
     return requests;
   }
 

@@ -21,6 +21,7 @@ import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.actor.WatchedPart;
+import io.flotilla.traffic.RequestMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,6 +58,11 @@ public final class NodeHealth implements ClusterHealth {
   /** A service adds its own disk to the watchdog. */
   public static Watchdog watchdogOf(NodeContext node) {
     return node.health().watchdog;
+  }
+
+  /** The ports report their requests here. */
+  public static RequestMonitor requestsOf(NodeContext node) {
+    return node.requests();
   }
 
   public static ReplicaChecks checksOf(NodeContext node) {

@@ -2,6 +2,7 @@ package io.flotilla.cluster.top;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.top.TopProtocol.Busiest;
 import io.flotilla.cluster.top.TopProtocol.GetBusiest;
 import io.flotilla.traffic.Usage;
@@ -33,7 +34,7 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
   /** From now on, the node answers surveys. Call this while the node starts. */
   public static void serve(NodeContext node) {
     node.spawnSlow(Behaviors.<GetBusiest>receiveMessage(question -> {
-      question.replyTo().tell(Busiest.of(node.requests().lastMinute(), question.ranking()));
+      question.replyTo().tell(Busiest.of(NodeHealth.requestsOf(node).lastMinute(), question.ranking()));
       return Behaviors.same();
     }), TopProtocol.NAME);
   }

@@ -2,6 +2,7 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestsEnded;
@@ -79,7 +80,7 @@ public final class Gateway {
     this.access = access;
     this.events = events;
     system = node.system();
-    listener = node.requests();
+    listener = NodeHealth.requestsOf(node);
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
     Replicas replicas = new Replicas(node);
     leadership = new Leadership(replicas, events);
