@@ -186,7 +186,7 @@ class BudgetsTest {
     long wideDownloadBytes = 8 * 2 * 960 * KIB;
     sum.add(transferBytes + documentBytes, wideDownloadBytes + 2 * NETTY_CHUNK_BYTES);
     sum.addClients(fill(s3.connections()), 32 * KIB, 320 * KIB);
-    sum.add(0, s3.withLargeBuffers() * 576 * KIB);
+    sum.add(0, s3.withLargeBuffers() * 576L * KIB);
     // Chains take at most half of the chunk port.
     sum.addConnections(chunkConnections / 2, 320 * KIB, 0, 3);
     sum.addConnections(chunkConnections / 2, 64 * KIB, 0, 2);

@@ -42,7 +42,7 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
   /** The limit applies only to the sums, because a client that spreads its requests may be the busiest on no single node. */
   public static CompletionStage<TopSurvey> gather(NodeContext node, Ranking ranking, int limit) {
     String self = node.self().id();
-    SortedMap<String, String> addresses = new TreeMap<>(node.directory().latest().addresses());
+    TreeMap<String, String> addresses = new TreeMap<>(node.directory().latest().addresses());
     addresses.put(self, node.self().address());
     List<String> unasked = node.folderLevel() >= TopProtocol.LEVEL ? List.of()
         : addresses.keySet().stream().filter(id -> !id.equals(self)).toList();

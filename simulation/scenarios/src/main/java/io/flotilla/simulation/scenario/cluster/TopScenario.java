@@ -8,7 +8,6 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.top.Ranking;
 import io.flotilla.cluster.top.Ranking.Measure;
 import io.flotilla.cluster.top.TopProtocol;
-import io.flotilla.cluster.top.TopProtocol.Busiest;
 import io.flotilla.cluster.top.TopSurvey;
 import io.flotilla.codec.Level;
 import io.flotilla.simulation.cluster.ClusterSimulation;
