@@ -16,6 +16,8 @@ public final class ConnectionPool {
   public static final int MINIMUM_FRACTION = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionPool.class);
+  /** The whole pool exceeds most open-file limits, so a cap of {@code auto} is logged only below this. */
+  private static final int AMPLE_FILES = 1000;
 
   /**
    * What a setting asks for.
@@ -62,7 +64,8 @@ public final class ConnectionPool {
 
   /** For things that each need one of so many open files. */
   public Quota newQuota(Claim claim, int maxFiles) {
-    if (wantedBy(claim) > maxFiles) {
+    boolean isNotable = claim.explicit.isPresent() || maxFiles < AMPLE_FILES;
+    if (isNotable && wantedBy(claim) > maxFiles) {
       LOG.atLevel(OpenFiles.severityOfShortage(claim.explicit.isEmpty(), maxFiles))
           .log("The open-file limit (ulimit -n) caps {} at {}", claim.setting, maxFiles);
     }
