@@ -2,6 +2,7 @@ package io.flotilla.traffic;
 
 import io.flotilla.text.Printable;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -57,7 +58,7 @@ final class SlowRequestLog {
         "address=" + request.address().hostAndPort(),
         "request_bytes=" + request.requestBytes(),
         "response_bytes=" + request.responseBytes(),
-        "status=" + quote(request.status()),
+        "status=" + quote(request.status().toLowerCase(Locale.ROOT)), // A search for ERROR must find only that level.
         "disk=" + describe(disk, beganNanos),
         "loop=" + describe(loops, beganNanos));
   }

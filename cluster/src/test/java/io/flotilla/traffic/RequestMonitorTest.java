@@ -31,7 +31,7 @@ class RequestMonitorTest {
     serve(Kind.STREAMED, "events", 9000);
     serve(Kind.TIMED, "a/b", 500);
     assertThat(lines).containsExactly("slow request: duration=500ms port=etcd operation=\"Put\" key=\"a/b\" user=\"shop\" "
-        + "address=10.0.0.7:4100 request_bytes=30 response_bytes=4 status=\"OK\" disk=ok loop=ok");
+        + "address=10.0.0.7:4100 request_bytes=30 response_bytes=4 status=\"ok\" disk=ok loop=ok");
     assertThat(rows(Dimension.TOTAL)).containsExactly(new Usage(ClientPort.ETCD, Dimension.TOTAL, "", 3, 136));
   }
 

@@ -83,7 +83,7 @@ class SlowRequestsTest {
   void etcd() {
     Http http = new Http(CLIENT, etcdPort);
     String put = "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(KEY), base64(VALUE));
-    awaitLine("etcd", "Txn", LOGGED_KEY, "OK", () -> {
+    awaitLine("etcd", "Txn", LOGGED_KEY, "ok", () -> {
       http.call("POST", "/v3/auth/authenticate", "", "{\"name\":\"alice\",\"password\":\"%s\"}".formatted(alice.token()));
       return http.call("POST", "/v3/kv/txn", alice.token(), "{\"success\":[{\"request_put\":%s}]}".formatted(put));
     });
@@ -91,8 +91,8 @@ class SlowRequestsTest {
       GrpcClient.OpenCall watch = grpc.open(Method.WATCH, "token", alice.token()).send("{'create_request':{'key':'YQ=='}}");
       watch.next();
       watch.cancel();
-      awaitLine("etcd", "Put", LOGGED_KEY, "OK", () -> grpc.call(Method.PUT, put, "token", alice.token()));
-      awaitLine("etcd", "Range", "", "CANCELLED", () -> {
+      awaitLine("etcd", "Put", LOGGED_KEY, "ok", () -> grpc.call(Method.PUT, put, "token", alice.token()));
+      awaitLine("etcd", "Range", "", "cancelled", () -> {
         GrpcClient.OpenCall unfinished = grpc.open(Method.RANGE, "token", alice.token());
         Await.pass(Duration.ofMillis(100));
         unfinished.cancel();
@@ -108,7 +108,7 @@ class SlowRequestsTest {
       Socket socket = zooKeeper.session(sockets, alice);
       ZooKeeper.call(socket, OpCode.auth, new AuthPacket(0, "digest", ("bob:" + SECRET).getBytes(UTF_8)));
       CreateRequest create = new CreateRequest("/" + KEY, VALUE.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, 0);
-      awaitLine("zookeeper", "create", "/" + LOGGED_KEY, "BAD_ARGUMENTS", () -> ZooKeeper.call(socket, OpCode.create, create));
+      awaitLine("zookeeper", "create", "/" + LOGGED_KEY, "bad_arguments", () -> ZooKeeper.call(socket, OpCode.create, create));
     }
   }
 
