@@ -47,8 +47,9 @@ class VariablesTest {
 
     NodeSettings settings = NodeSettings.from(with(environment).config());
 
-    assertThat(List.of(settings.http(), settings.kv(), settings.raft(), settings.placement()))
-        .isEqualTo(List.of(plain.http(), plain.kv(), plain.raft(), plain.placement()));
+    assertThat(settings.http()).usingRecursiveComparison().isEqualTo(plain.http()); // Each node has its own quotas.
+    assertThat(List.of(settings.kv(), settings.raft(), settings.placement()))
+        .isEqualTo(List.of(plain.kv(), plain.raft(), plain.placement()));
   }
 
   @Test

@@ -41,7 +41,7 @@ final class Api {
   private final Credentials credentials;
   private final AuditLog audit = new AuditLog();
   /** Building it loads the JSON library while the node starts. The first request would hold a loop for that. */
-  private final Response tooManyConnections;
+  private final Quota connections;
   private final HttpMetrics metrics;
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;
@@ -52,9 +52,7 @@ final class Api {
     this.routes = new RouteTable(setup.routes());
     this.origins = new Origins(setup.http().settings());
     this.credentials = setup.credentials();
-    String limit = setup.http().settings().connections().served() instanceof Quota.Fixed(int max)
-        ? "the limit of %d connections".formatted(max) : "the node's limit of connections";
-    this.tooManyConnections = Answers.problem(Problem.unavailable("overloaded: %s is reached".formatted(limit), 1));
+    this.connections = setup.http().settings().connections().served();
     this.metrics = metrics;
     this.load = setup.http().load();
     this.identity = setup.identity();
@@ -88,6 +86,8 @@ final class Api {
   /** Answers a request on a connection beyond the limit. */
   CompletionStage<Response> turnAway(Request request) {
     callOf(request).ifPresent(request.report()::onRouted);
+    Response tooManyConnections = Answers.problem(
+        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(connections.limit()), 1));
     Response refusal = callOf(request).map(call -> call.route().epilogue().apply(call, tooManyConnections))
         .orElse(tooManyConnections);
     return CompletableFuture.completedFuture(uncached(method(request), refusal));
