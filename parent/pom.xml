@@ -56,6 +56,9 @@
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
+    <shedlock.version>7.12.0</shedlock.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/persistence/target</javac.archive.directory>

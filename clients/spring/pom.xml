@@ -25,6 +25,26 @@
       <groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId>
       <version>${spring-integration.version}</version><scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-health</artifactId>
+      <version>${spring-boot.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId>
+      <version>${micrometer.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version><scope>test</scope>
+    </dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

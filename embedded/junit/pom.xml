@@ -23,5 +23,14 @@
     <!-- It needs Java 25, and is loaded only for nodes in the test's JVM. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+    <!-- Only the tests of a Spring application load the class that uses these. -->
+    <dependency>
+      <groupId>org.springframework</groupId><artifactId>spring-context</artifactId>
+      <version>${spring.version}</version><scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId><artifactId>spring-test</artifactId>
+      <version>${spring.version}</version><scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>
