@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The tests of an annotated class share the cluster and its data, and stopped nodes are restarted before each of them. An
  * annotated test method gets a cluster of its own. After a failure the folder is kept, and the failure names it.
+ * With {@link SharedCluster}, several classes use one cluster.
  */
 @Documented
 @Inherited

@@ -41,6 +41,6 @@ class FailedDynamicTest {
   @AfterAll
   static void theFolderIsKept() throws IOException {
     assertThat(folder).isNotEmptyDirectory();
-    FlotillaExtension.delete(folder);
+    ClusterInUse.delete(folder);
   }
 }
