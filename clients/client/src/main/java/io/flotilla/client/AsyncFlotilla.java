@@ -2,6 +2,7 @@ package io.flotilla.client;
 
 import io.flotilla.client.LockRequest.Wish;
 import io.flotilla.client.internal.Message;
+import io.flotilla.client.internal.Reporter;
 import io.flotilla.client.internal.Request;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
@@ -165,20 +166,22 @@ public final class AsyncFlotilla {
 
   private <T> CompletableFuture<T> acquire(Wish wish, Lease lease, Function<Optional<Lock>, T> view) {
     LockWait<T> result = new LockWait<>();
-    new LockRequest(transport, Objects.requireNonNull(lease), wish, false).start(result, view);
+    new LockRequest(transport, Objects.requireNonNull(lease), wish, false, LockRequest.beginReport(transport, result))
+        .start(result, view);
     return forUser(result);
   }
 
   private <T> CompletableFuture<T> withOwnLease(Wish wish, Duration ttl, Function<Optional<Lock>, T> view) {
     LockWait<T> result = new LockWait<>();
-    Futures.continueWith(Lease.grant(transport, resources, wish.name(), ttl), result,
-        lease -> new LockRequest(transport, lease, wish, true).start(result, view));
+    CompletableFuture<Lease> granted = Lease.grant(transport, resources, wish.name(), ttl);
+    Reporter.Report report = LockRequest.beginReport(transport, result);
+    Futures.continueWith(granted, result, lease -> new LockRequest(transport, lease, wish, true, report).start(result, view));
     return forUser(result);
   }
 
   /** See {@link Flotilla#holders}. */
   public CompletableFuture<List<Holder>> holders(String name) {
-    return send(Request.read("holders of the lock '" + name + "'",
+    return send(Request.read("lock.holders", "holders of the lock '" + name + "'",
         Message.of("GET", "/v1/locks").withSegment(Keys.checked(name)),
         answer -> answer.body().objects("holders").stream().map(Holder::new).toList()));
   }

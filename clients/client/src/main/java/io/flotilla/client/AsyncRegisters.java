@@ -23,7 +23,7 @@ public final class AsyncRegisters {
 
   /** See {@link Registers#get}. */
   public CompletableFuture<Optional<Register>> get(String name) {
-    return send(Request.read(subject("get", name), message("GET", name), answer -> registerIn(answer, name))
+    return send(Request.read("register.get", subject("get", name), message("GET", name), answer -> registerIn(answer, name))
         .expecting(NOT_FOUND));
   }
 
@@ -53,7 +53,8 @@ public final class AsyncRegisters {
   }
 
   private CompletableFuture<Long> sendPut(String name, Message put, byte[] value) {
-    return send(Request.writeOnce(subject("put", name), put.withBody(value.clone()), answer -> answer.body().number("version")));
+    return send(Request.writeOnce("register.put", subject("put", name), put.withBody(value.clone()),
+        answer -> answer.body().number("version")));
   }
 
   /** See {@link Registers#delete}. */
@@ -67,12 +68,13 @@ public final class AsyncRegisters {
   }
 
   private CompletableFuture<Boolean> sendDelete(String name, Message delete) {
-    return send(Request.writeOnce(subject("delete", name), delete, answer -> answer.body().bool("deleted")));
+    return send(Request.writeOnce("register.delete", subject("delete", name), delete, answer -> answer.body().bool("deleted")));
   }
 
   /** See {@link Registers#list}. */
   public CompletableFuture<List<String>> list() {
-    return send(Request.read("list the registers", Message.of("GET", PATH), answer -> answer.body().strings("names")));
+    return send(Request.read("register.list", "list the registers", Message.of("GET", PATH),
+        answer -> answer.body().strings("names")));
   }
 
   private static String subject(String verb, String name) {

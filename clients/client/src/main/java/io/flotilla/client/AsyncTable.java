@@ -49,7 +49,7 @@ public final class AsyncTable {
       families.forEach(family -> family.addTo(rules, found.map(definition -> definition.object("families"))));
       Message put = table("PUT").withBody(new JsonText().with("families", rules));
       Message fenced = found.map(definition -> fenced(put, REVISION, definition, "revision")).orElseGet(() -> put.withHeader(REVISION, "0"));
-      Request<Integer> request = Request.write(subject, fenced, answer -> {
+      Request<Integer> request = Request.write("table.create", subject, fenced, answer -> {
         if (answer.status() != PRECONDITION_FAILED) {
           answer.body().string("name"); // Otherwise any success, even a proxy's, would count.
         }
@@ -88,7 +88,7 @@ public final class AsyncTable {
 
   /** Empty if the table does not exist. */
   private CompletableFuture<Optional<JsonObject>> readDefinition(String subject) {
-    return transport.send(Request.<Optional<JsonObject>>read(subject, table("GET"), answer -> {
+    return transport.send(Request.<Optional<JsonObject>>read("table.describe", subject, table("GET"), answer -> {
       if (answer.status() == NOT_FOUND) {
         return Optional.empty();
       }
@@ -103,7 +103,7 @@ public final class AsyncTable {
   }
 
   private CompletableFuture<Integer> sendDrop(Message delete) {
-    return transport.send(Request.write("drop the table " + name, delete, Answer::status)
+    return transport.send(Request.write("table.drop", "drop the table " + name, delete, Answer::status)
         .expectingNoTable().longPoll(DROP_WAIT));
   }
 
@@ -146,7 +146,7 @@ public final class AsyncTable {
   }
 
   private <T> CompletableFuture<T> mutate(String row, Mutation mutation, Function<MutationResult, T> view) {
-    return send(Request.write(subject("mutate", row), row("POST", row).withBody(mutation.json()),
+    return send(Request.write("table.mutate", subject("mutate", row), row("POST", row).withBody(mutation.json()),
         answer -> view.apply(mutation.resultOf(answer.body()))));
   }
 
@@ -162,7 +162,8 @@ public final class AsyncTable {
   /** See {@link Table#read(String, RowFilter)}. */
   public CompletableFuture<Optional<Row>> read(String row, RowFilter filter) {
     Message first = filter.addTo(row("GET", row));
-    return readAll(cursor -> Request.read(subject("read", row), at(first, cursor), AsyncTable::partOfRow).expecting(NOT_FOUND),
+    return readAll(
+        cursor -> Request.read("table.read", subject("read", row), at(first, cursor), AsyncTable::partOfRow).expecting(NOT_FOUND),
         rows -> rows.stream().filter(found -> !found.cells().isEmpty()).findFirst());
   }
 
@@ -184,7 +185,7 @@ public final class AsyncTable {
   }
 
   private <T> Request<T> page(RowScan scan, Function<RowPage, T> view) {
-    return Request.read("scan the table " + name, scan.addTo(table("GET").withSegment("rows")),
+    return Request.read("table.scan", "scan the table " + name, scan.addTo(table("GET").withSegment("rows")),
         answer -> view.apply(new RowPage(scan, answer.body())));
   }
 

@@ -69,12 +69,13 @@ public final class Batch {
     return Stream.concat(operations.stream(), otherwise.stream().flatMap(List::stream)).anyMatch(Operation::isWrite);
   }
 
-  Request<BatchResult> request(String subject) {
+  Request<BatchResult> request(String operation) {
     JsonText json = new JsonText().withObjects("if", checks.stream().map(Check::json).toList())
         .withObjects("then", operations.stream().map(Operation::json).toList());
     otherwise.ifPresent(instead -> json.withObjects("else", instead.stream().map(Operation::json).toList()));
     Message message = Message.of("POST", "/v1/batch").withBody(json);
-    return isWrite() ? Request.write(subject, message, this::resultOf) : Request.read(subject, message, this::resultOf);
+    return isWrite() ? Request.write(operation, operation, message, this::resultOf)
+        : Request.read(operation, operation, message, this::resultOf);
   }
 
   private BatchResult resultOf(Answer answer) {

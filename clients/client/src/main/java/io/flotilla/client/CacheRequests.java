@@ -45,7 +45,7 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
   @Override
   public Optional<Duration> take(UUID hold) {
     CompletableFuture<Optional<Duration>> ttl =
-        transport.send(Request.read(subject, message("POST", hold), CacheRequests::ttlIn).urgent());
+        transport.send(Request.read("cache.hold", subject, message("POST", hold), CacheRequests::ttlIn).urgent());
     // Otherwise the repetitions for one group without a leader would keep renewing the hold in the other groups.
     return Futures.await(isFirstTake.getAndSet(false) ? ttl
         : ttl.completeOnTimeout(Optional.empty(), HOLD_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
@@ -65,13 +65,15 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
   @Override
   public boolean awaitWanted(UUID hold, Duration limit) {
     Message poll = message("GET", hold).withParameter("wait", Text.of(limit));
-    return Futures.await(transport.send(Request.read(subject, poll, answer -> answer.body().bool("wanted")).longPoll(limit)));
+    return Futures.await(transport.send(
+        Request.read("cache.wait", subject, poll, answer -> answer.body().bool("wanted")).longPoll(limit)));
   }
 
   /** An interrupt does not end the wait, because a cache that is closed must still release its hold. */
   @Override
   public void release(UUID hold) {
-    transport.send(Request.read(subject, message("DELETE", hold), answer -> answer.body().bool("released")).releasing())
+    Request<Boolean> request = Request.read("cache.release", subject, message("DELETE", hold), answer -> answer.body().bool("released"));
+    transport.send(request.releasing())
         .orTimeout(HOLD_LIMIT.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> false).join();
   }
 
@@ -84,7 +86,7 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
   public Fill<Optional<Entry>> fill(String key) {
     Message get = Message.of("GET", "/v1/cache/keys").withSegment(Keys.checked(key));
     String name = "get '" + Text.printable(key) + "'";
-    return Futures.await(transport.send(Request.read(name, get, answer -> fillOf(key, answer)).expecting(ABSENT)));
+    return Futures.await(transport.send(Request.read("cache.fill", name, get, answer -> fillOf(key, answer)).expecting(ABSENT)));
   }
 
   private static Fill<Optional<Entry>> fillOf(String key, Answer answer) {

@@ -1,6 +1,7 @@
 package io.flotilla.client;
 
 import io.flotilla.client.internal.Message;
+import io.flotilla.client.internal.Reporter;
 import io.flotilla.client.internal.Request;
 import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
@@ -28,6 +29,7 @@ public final class FlotillaBuilder {
   private Supplier<Optional<String>> token = Optional::empty;
   private Optional<SSLContext> tls = Optional.empty();
   private Duration timeout = MAX_TIMEOUT;
+  private Reporter reporter = Reporter.NONE;
 
   FlotillaBuilder(List<String> urls) {
     if (urls.isEmpty()) {
@@ -98,6 +100,12 @@ public final class FlotillaBuilder {
     return this;
   }
 
+  /** Reports calls, retries and lost leases to this listener. It replaces an earlier one. */
+  public FlotillaBuilder listener(FlotillaListener listener) {
+    reporter = new ListenerReporter(Objects.requireNonNull(listener));
+    return this;
+  }
+
   /**
    * Makes a client, and checks that one of the nodes answers and accepts the token.
    *
@@ -106,7 +114,7 @@ public final class FlotillaBuilder {
   public Flotilla connect() {
     Transport transport = newTransport();
     try {
-      Futures.await(transport.send(Request.read("connect", Message.of("GET", "/v1/session"),
+      Futures.await(transport.send(Request.read("connect", "connect", Message.of("GET", "/v1/session"),
           answer -> answer.body().string("name")).tryingEachUrlOnce()));
     } catch (RuntimeException e) {
       transport.close();
@@ -126,6 +134,6 @@ public final class FlotillaBuilder {
         && (tls.isPresent() || urls.stream().anyMatch(url -> url.getScheme().equals("https")))) {
       throw new IllegalArgumentException("URLs " + urls + ": with TLS, all must begin with https://");
     }
-    return new Transport(urls, token, tls, timeout, Failures::exceptionFor);
+    return new Transport(urls, token, tls, timeout, Failures::exceptionFor, reporter);
   }
 }

@@ -58,7 +58,7 @@ public final class Lease implements AutoCloseable {
     CompletableFuture<Lease> result = new CompletableFuture<>();
     Message message =
         Message.of("POST", "/v1/leases").withBody(new JsonText().with("key", Keys.checked(key)).with("ttl", Text.of(ttl)));
-    Request<String> request = Request.write("lease for '" + key + "'", message, Lease::idIn);
+    Request<String> request = Request.write("lease.grant", "lease for '" + key + "'", message, Lease::idIn);
     grant(transport, request, Duration.ofMillis(ttl.toMillis()), System.nanoTime(), result);
     Futures.whenEnded(result, (lease, failure) -> {
       if (lease != null) {
@@ -123,7 +123,7 @@ public final class Lease implements AutoCloseable {
   }
 
   private CompletableFuture<Void> sendRevocation() {
-    Request<Void> request = Request.write("revocation of a lease", message("DELETE"), answer -> {
+    Request<Void> request = Request.write("lease.revoke", "revocation of a lease", message("DELETE"), answer -> {
       if (answer.status() != 404) {
         answer.body().number("revision");
       }
@@ -196,7 +196,7 @@ public final class Lease implements AutoCloseable {
 
   private void renew() {
     long sentNanos = System.nanoTime();
-    CompletableFuture<String> renewed = send(Request.read("renewal of a lease",
+    CompletableFuture<String> renewed = send(Request.read("lease.renew", "renewal of a lease",
         message("POST").withSegment("keepalive"), Lease::idIn).withSilence(ttl.dividedBy(5)));
     Futures.whenEnded(renewed, (ignored, failure) -> {
       if (failure == null) {
@@ -219,10 +219,11 @@ public final class Lease implements AutoCloseable {
     }
   }
 
-  /** Gives the lease up although the program still needs it. Only the log has the reason, because {@link #lost} has none. */
+  /** Gives the lease up although the program still needs it. Only the log and the listener get the reason. */
   void lose(String reason) {
     if (giveUp() && !transport.isClosed()) {
       LOG.log(System.Logger.Level.WARNING, Text.printable("The lease " + id + " is lost: " + reason));
+      transport.reporter().leaseLost(id, reason);
     }
   }
 

@@ -4,6 +4,7 @@ import io.flotilla.client.NotAppliedException.Reason;
 import io.flotilla.client.internal.Answer;
 import io.flotilla.client.internal.JsonText;
 import io.flotilla.client.internal.Message;
+import io.flotilla.client.internal.Reporter;
 import io.flotilla.client.internal.Request;
 import io.flotilla.client.internal.Sessions;
 import io.flotilla.client.internal.Tasks;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 final class LockRequest {
   /** If the node stops in the meantime, the turn is noticed this much later. Each poll costs an entry in the log. */
   private static final Duration POLL = Duration.ofSeconds(5);
+  private static final String ACQUIRE = "lock.acquire";
 
   /** What the lease asks for. {@code patience} limits its time in the queue. */
   record Wish(String name, int permits, byte[] value, Optional<Duration> patience) {
@@ -45,6 +47,7 @@ final class LockRequest {
   private final Lease lease;
   private final Wish wish;
   private final boolean ownsLease;
+  private final Reporter.Report firstJoin;
   private final Sessions.Stamp stamp;
   private final long startedNanos = System.nanoTime();
   private final CompletableFuture<Optional<Lock>> turn = new CompletableFuture<>();
@@ -60,12 +63,29 @@ final class LockRequest {
   private boolean isLeaving;
 
   /** If the request owns the lease, it leaves the lock by revoking the lease. */
-  LockRequest(Transport transport, Lease lease, Wish wish, boolean ownsLease) {
+  LockRequest(Transport transport, Lease lease, Wish wish, boolean ownsLease, Reporter.Report firstJoin) {
     this.transport = transport;
     this.lease = lease;
     this.wish = wish;
     this.ownsLease = ownsLease;
+    this.firstJoin = firstJoin;
     this.stamp = transport.sessions().take();
+  }
+
+  /**
+   * Begins the report of the first call to join, on the caller's thread. That call may have to wait for a lease or a release.
+   * If it is never sent, the report ends with {@code result}.
+   */
+  static Reporter.Report beginReport(Transport transport, LockWait<?> result) {
+    Reporter.Report report = transport.reporter().begin(ACQUIRE);
+    Futures.whenEnded(result, (ignored, failure) -> {
+      if (failure == null) {
+        report.cancel(); // Unless the report has ended, the caller has completed the result.
+      } else {
+        report.end(failure);
+      }
+    });
+    return report;
   }
 
   /** Completes {@code result} with a view of the lock. If the caller completes or cancels it first, the lease leaves. */
@@ -129,7 +149,7 @@ final class LockRequest {
       if (isLeaving) {
         return;
       }
-      token = transport.send(joinRequest(isQueued));
+      token = isQueued ? transport.send(joinRequest(true)) : transport.send(joinRequest(false), firstJoin);
       joining = Optional.of(token);
     }
     Futures.whenEnded(token, (granted, failure) -> {
@@ -149,8 +169,9 @@ final class LockRequest {
   private Request<OptionalLong> joinRequest(boolean waits) {
     Message message = message("POST").withBody(new JsonText().with("lease", lease.id()).with("permits", wish.permits())
         .with("value", wish.value()).with("queue", wish.queues()));
-    return Request.write("lock '" + wish.name() + "'", waits ? message.withParameter("wait", Text.of(POLL)) : message,
-        LockRequest::tokenIn).withStamp(stamp).longPoll(waits ? POLL : Duration.ZERO).expecting(wish.queues() ? 0 : 409);
+    return Request.write(waits ? "lock.wait" : ACQUIRE, "lock '" + wish.name() + "'",
+            waits ? message.withParameter("wait", Text.of(POLL)) : message, LockRequest::tokenIn)
+        .withStamp(stamp).longPoll(waits ? POLL : Duration.ZERO).expecting(wish.queues() ? 0 : 409);
   }
 
   private static OptionalLong tokenIn(Answer answer) {
@@ -261,7 +282,7 @@ final class LockRequest {
   }
 
   private void sendLeave() {
-    Request<Void> request = Request.write("release of the lock '" + wish.name() + "'",
+    Request<Void> request = Request.write("lock.release", "release of the lock '" + wish.name() + "'",
         message("DELETE").withParameter("lease", lease.id()), answer -> {
           if (answer.status() != 409) { // 409 says that the lease has no place.
             answer.body().number("revision");

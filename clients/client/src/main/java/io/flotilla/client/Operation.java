@@ -167,8 +167,8 @@ public final class Operation {
   <T> Request<T> request(Function<Result, T> view) {
     String subject = kind.word + " '" + key + "'";
     Function<Answer, T> reader = answer -> view.apply(answer.status() == 404 ? new Result() : resultOf(answer.body()));
-    Request<T> request =
-        isWrite() ? Request.write(subject, message(), reader) : Request.read(subject, message(), reader).expecting(404);
+    Request<T> request = isWrite() ? Request.write(kind.word, subject, message(), reader)
+        : Request.read(kind.word, subject, message(), reader).expecting(404);
     return value.length <= MAX_PIPELINED_BYTES ? request.orLine(json()) : request;
   }
 

@@ -52,7 +52,8 @@ final class RangeDeletion {
   }
 
   private void send(Message message, long keysBefore) {
-    CompletableFuture<Deleted> sent = transport.send(Request.write(subject, message, answer -> Deleted.of(answer.body())));
+    CompletableFuture<Deleted> sent =
+        transport.send(Request.write("delete.range", subject, message, answer -> Deleted.of(answer.body())));
     page = sent;
     Futures.whenEnded(sent, (deleted, failure) -> {
       if (failure != null) {

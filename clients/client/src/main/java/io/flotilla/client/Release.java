@@ -1,5 +1,6 @@
 package io.flotilla.client;
 
+import io.flotilla.client.internal.Reporter;
 import io.flotilla.client.internal.Request;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
@@ -16,6 +17,8 @@ final class Release {
   private final Transport transport;
   private final Request<Void> request;
   private final BooleanSupplier isWorthRepeating;
+  /** Begins on the caller's thread, although another one may send the request. */
+  private final Reporter.Report firstReport;
   private final CompletableFuture<Void> firstCall = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -23,11 +26,16 @@ final class Release {
     this.transport = transport;
     this.request = request.releasing();
     this.isWorthRepeating = isWorthRepeating;
+    this.firstReport = transport.reporter().begin(request.operation());
     transport.releases().add(ended);
   }
 
   void send() {
-    Futures.whenEnded(transport.send(request), (ignored, failure) -> {
+    follow(transport.send(request, firstReport));
+  }
+
+  private void follow(CompletableFuture<Void> call) {
+    Futures.whenEnded(call, (ignored, failure) -> {
       if (failure == null) {
         firstCall.complete(null);
         ended.complete(null);
@@ -35,7 +43,7 @@ final class Release {
       }
       firstCall.completeExceptionally(failure);
       if (Failures.isPassing(failure) && !transport.isClosed() && isWorthRepeating.getAsBoolean()) {
-        transport.tasks().after(RETRY_PAUSE.toNanos(), this::send);
+        transport.tasks().after(RETRY_PAUSE.toNanos(), () -> follow(transport.send(request)));
       } else {
         ended.completeExceptionally(failure);
       }

@@ -77,6 +77,6 @@ public final class Scan {
     for (Map.Entry<String, Object> parameter : parameters.entrySet()) {
       message = message.withParameter(parameter.getKey(), parameter.getValue());
     }
-    return Request.read("scan '" + parameters.get("prefix") + "'", message, answer -> new Page(this, answer.body()));
+    return Request.read("scan", "scan '" + parameters.get("prefix") + "'", message, answer -> new Page(this, answer.body()));
   }
 }

@@ -26,6 +26,7 @@ final class Call<T> implements Attempt.Listener {
 
   private final Transport transport;
   private final Request<T> request;
+  private final Reporter.Report report;
   private final long deadlineNanos;
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private final List<Attempt> open = new ArrayList<>(1);
@@ -46,9 +47,10 @@ final class Call<T> implements Attempt.Listener {
   private boolean hasLostCopy;
   private boolean hasEnded;
 
-  Call(Transport transport, Request<T> request) {
+  Call(Transport transport, Request<T> request, Reporter.Report report) {
     this.transport = transport;
     this.request = request;
+    this.report = report;
     this.stamp = request.stamp;
     this.deadlineNanos = System.nanoTime() + transport.timeout().plus(request.wait).toNanos();
     this.silenceNanos =
@@ -95,6 +97,9 @@ final class Call<T> implements Attempt.Listener {
       token = transport.tokens().current();
       long generation = transport.generation();
       setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt, generation));
+    }
+    if (previous.isPresent()) {
+      report.retry();
     }
     endpoint.send(attempt);
   }
@@ -152,6 +157,7 @@ final class Call<T> implements Attempt.Listener {
       return;
     }
     if (end(true)) {
+      report.end(null);
       result.complete(value);
     }
   }
@@ -233,9 +239,18 @@ final class Call<T> implements Attempt.Listener {
     }
     boolean isUnknown = request.isWrite && !coversAllCopies && mayBeApplied();
     release(!isUnknown);
-    result.completeExceptionally(transport.exceptionFor(isUnknown
+    RuntimeException exception = transport.exceptionFor(isUnknown
         ? failure.with(Kind.OUTCOME_UNKNOWN, request.subject + " may or may not have been applied: " + failure.message())
-        : failure.with(failure.kind(), request.subject + ": " + failure.message())));
+        : failure.with(failure.kind(), request.subject + ": " + failure.message()));
+    report.end(exception);
+    result.completeExceptionally(exception);
+  }
+
+  /** Does nothing if the call has ended before. */
+  void cancel() {
+    if (end(false)) {
+      report.cancel();
+    }
   }
 
   private synchronized boolean mayBeApplied() {
@@ -243,7 +258,7 @@ final class Call<T> implements Attempt.Listener {
   }
 
   /** Returns false if the call has ended before. */
-  boolean end(boolean isOutcomeKnown) {
+  private boolean end(boolean isOutcomeKnown) {
     if (!stop()) {
       return false;
     }

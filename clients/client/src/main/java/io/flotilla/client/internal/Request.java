@@ -10,6 +10,7 @@ public final class Request<T> {
   /** Otherwise a long key would push the reason out of the message of a failure. */
   private static final int MAX_SUBJECT_LENGTH = 300;
 
+  private final String operation;
   final String subject;
   final Message message;
   final boolean isWrite;
@@ -25,7 +26,8 @@ public final class Request<T> {
   boolean isRelease;
   boolean triesEachUrlOnce;
 
-  private Request(String subject, Message message, boolean isWrite, Function<Answer, T> reader) {
+  private Request(String operation, String subject, Message message, boolean isWrite, Function<Answer, T> reader) {
+    this.operation = operation;
     this.subject = subject.length() <= MAX_SUBJECT_LENGTH ? subject : subject.substring(0, MAX_SUBJECT_LENGTH) + "…";
     this.message = message;
     this.isWrite = isWrite;
@@ -35,29 +37,34 @@ public final class Request<T> {
   /**
    * A request that may be repeated freely.
    *
+   * @param operation one of the names that {@code FlotillaListener} lists. It becomes a tag, so it must not contain a key
    * @param subject begins the message of a failure, such as {@code get 'a'}
    * @param reader makes the result of a successful answer. It may run more than once. If it throws a
    *     {@link MalformedAnswerException}, the call tries the next node
    */
-  public static <T> Request<T> read(String subject, Message message, Function<Answer, T> reader) {
-    return new Request<>(subject, message, false, reader);
+  public static <T> Request<T> read(String operation, String subject, Message message, Function<Answer, T> reader) {
+    return new Request<>(operation, subject, message, false, reader);
   }
 
   /** Like {@link #read}, but all copies carry the same stamp, so that the store applies only one. */
-  public static <T> Request<T> write(String subject, Message message, Function<Answer, T> reader) {
-    return new Request<>(subject, message, true, reader);
+  public static <T> Request<T> write(String operation, String subject, Message message, Function<Answer, T> reader) {
+    return new Request<>(operation, subject, message, true, reader);
   }
 
   /** A write without a stamp. A further copy leaves only if the earlier ones were certainly not applied. */
-  public static <T> Request<T> writeOnce(String subject, Message message, Function<Answer, T> reader) {
-    Request<T> request = write(subject, message, reader);
+  public static <T> Request<T> writeOnce(String operation, String subject, Message message, Function<Answer, T> reader) {
+    Request<T> request = write(operation, subject, message, reader);
     request.isRepeatable = false;
     return request;
   }
 
+  public String operation() {
+    return operation;
+  }
+
   /** The same request as an operation of a pipeline. */
-  public Request<T> orLine(String operation) {
-    line = Optional.of(operation);
+  public Request<T> orLine(String json) {
+    line = Optional.of(json);
     return this;
   }
 

@@ -32,22 +32,29 @@ public final class Transport implements AutoCloseable {
   private final Endpoints endpoints;
   private final Duration timeout;
   private final Function<Failure, RuntimeException> exceptions;
+  private final Reporter reporter;
   private final AtomicLong generation = new AtomicLong();
   private volatile boolean isClosed;
 
   /** {@code exceptions} makes the exception with which a call fails. */
   public Transport(List<URI> urls, Supplier<Optional<String>> token, Optional<SSLContext> tls, Duration timeout,
-      Function<Failure, RuntimeException> exceptions) {
+      Function<Failure, RuntimeException> exceptions, Reporter reporter) {
     this.tokens = new Tokens(token, tasks);
     this.connections = urls.stream().map(url -> new Connections(url, tokens, tls, tasks)).toList();
     this.endpoints = new Endpoints(connections.stream().map(toUrl -> new Endpoint(toUrl, tasks)).toList());
     this.timeout = timeout;
     this.exceptions = exceptions;
+    this.reporter = reporter;
   }
 
   /** The result completes within the time limit. If it is cancelled, the request is not repeated any more. */
   public <T> CompletableFuture<T> send(Request<T> request) {
-    Call<T> call = new Call<>(this, request);
+    return send(request, reporter.begin(request.operation()));
+  }
+
+  /** The same for a call whose report has begun earlier, on the caller's thread. */
+  public <T> CompletableFuture<T> send(Request<T> request, Reporter.Report report) {
+    Call<T> call = new Call<>(this, request, report);
     if (request.isUrgent) {
       calls.put(call, () -> {});
       startUnlessClosed(call);
@@ -58,7 +65,7 @@ public final class Transport implements AutoCloseable {
       failAsClosed(call);
     }
     CompletionStage<T> result = call.result();
-    result.whenComplete((value, failure) -> call.end(false));
+    result.whenComplete((value, failure) -> call.cancel());
     return call.result();
   }
 
@@ -90,6 +97,10 @@ public final class Transport implements AutoCloseable {
 
   public Tasks tasks() {
     return tasks;
+  }
+
+  public Reporter reporter() {
+    return reporter;
   }
 
   public Sessions sessions() {

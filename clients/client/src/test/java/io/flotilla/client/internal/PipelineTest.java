@@ -34,7 +34,7 @@ class PipelineTest implements Attempt.Listener {
   }
 
   private List<Attempt> attempts(int count) {
-    Request<Answer> request = Request.read("get", Message.of("GET", "/"), answer -> answer).orLine("{}");
+    Request<Answer> request = Request.read("get", "get", Message.of("GET", "/"), answer -> answer).orLine("{}");
     return IntStream.range(0, count).mapToObj(index -> new Attempt(request, Optional.empty(), endpoint, this)).toList();
   }
 
