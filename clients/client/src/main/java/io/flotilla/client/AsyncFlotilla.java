@@ -30,6 +30,11 @@ public final class AsyncFlotilla {
     this.resources = resources;
   }
 
+  /** See {@link Flotilla#ping}. */
+  public CompletableFuture<Void> ping() {
+    return forUser(Ping.start(transport));
+  }
+
   /** See {@link Flotilla#get(String)}. */
   public CompletableFuture<Optional<Entry>> get(String key) {
     return send(Operation.get(key).request(Result::entry));

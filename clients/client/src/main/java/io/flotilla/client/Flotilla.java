@@ -58,6 +58,16 @@ public final class Flotilla implements AutoCloseable {
     return async;
   }
 
+  /**
+   * Checks that the token is valid and that a quorum responds, for a health check. It reads a key under one of the token's
+   * prefixes, so it covers only that key's group. The time limit applies to each of its two requests.
+   *
+   * @throws NotAppliedException if the check fails, or the token may read no key
+   */
+  public void ping() {
+    await(async.ping());
+  }
+
   // Keys
 
   /** Reads a key. The read sees every write that was acknowledged before it began. */

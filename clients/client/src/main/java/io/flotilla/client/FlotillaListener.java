@@ -46,7 +46,7 @@ public interface FlotillaListener {
    * <p>The operation is one of these, and later versions may add others. Those that end with {@code .wait} are long polls,
    * so their duration is not a latency.
    * <ul>
-   *   <li>{@code connect get put append add delete delete.range scan batch transaction}
+   *   <li>{@code connect ping get put append add delete delete.range scan batch transaction}
    *   <li>{@code lease.grant lease.renew lease.revoke lock.acquire lock.wait lock.release lock.holders}
    *   <li>{@code watch.start watch.wait cache.hold cache.wait cache.fill cache.release}
    *   <li>{@code table.describe table.create table.drop table.mutate table.read table.scan}
