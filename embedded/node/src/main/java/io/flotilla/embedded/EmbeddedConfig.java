@@ -3,18 +3,23 @@ package io.flotilla.embedded;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.node.ServiceFrontend;
 import io.flotilla.settings.SettingsReader;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Makes the settings of an embedded node from the application's configuration. */
 final class EmbeddedConfig {
   private static final String ID = "flotilla.node.id";
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
   private static final String MAX_STATE_SIZE = "flotilla.raft.max-state-size";
+  /** How the settings of flotilla-spring begin. */
+  private static final Pattern OF_SPRING =
+      Pattern.compile("(?i)flotilla\\.\"?(urls|token|ca-?file|ssl|timeout|fail-?fast|locks|shedlock)");
   private static final List<String> MESSAGE_KEYS = List.of("large-message-destinations", "advanced.maximum-frame-size",
       "advanced.buffer-pool-size", "advanced.maximum-large-frame-size", "advanced.large-buffer-pool-size");
 
@@ -35,13 +40,25 @@ final class EmbeddedConfig {
   static NodeSettings read(Config application, Config pekko, ServiceFrontend service) {
     try {
       Config reference = reference();
-      Config given = GUEST.withFallback(application.resolve().withOnlyPath("flotilla")).withFallback(pekko);
+      Config given = GUEST.withFallback(ownBlock(application)).withFallback(pekko);
       Config all = given.withFallback(reference).resolve();
       requireStateSize(SettingsReader.of(all));
       return NodeSettings.from(defaults(all).withFallback(given), reference, List.of(_ -> service));
     } catch (ConfigException malformed) {
       throw new IllegalArgumentException(malformed.getMessage(), malformed);
     }
+  }
+
+  /** {@code ConfigFactory.load} includes system properties such as {@code flotilla.urls}, which a node would refuse as unknown. */
+  private static Config ownBlock(Config application) {
+    Config block = application.resolve().withOnlyPath("flotilla");
+    for (Map.Entry<String, ConfigValue> setting : block.entrySet()) {
+      boolean isSystemProperty = setting.getValue().origin().description().equals("system properties");
+      if (isSystemProperty && OF_SPRING.matcher(setting.getKey()).lookingAt()) {
+        block = block.withoutPath(setting.getKey());
+      }
+    }
+    return block;
   }
 
   /** The defaults of all libraries. Those of the application's other libraries may refer to system properties. */

@@ -1,6 +1,7 @@
 package io.flotilla.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -41,8 +42,21 @@ class EmbeddedConfigTest {
     assertThat(read(files, "").getString("library.folder")).isEqualTo(System.getProperty("user.dir"));
   }
 
+  @Test
+  void theSystemPropertiesOfSpringsClientAreNotTheNodes() {
+    Map<String, String> client = Map.of("flotilla.urls", "http://127.0.0.1:8080", "flotilla.ssl.bundle", "own");
+    String origin = ConfigFactory.systemProperties().origin().description();
+    assertThat(read(ConfigFactory.parseMap(client, origin), "").hasPath("flotilla.urls")).isFalse();
+    assertThatThrownBy(() -> read(ConfigFactory.parseMap(client, "a file"), "")).hasMessageContaining("unknown setting");
+  }
+
   private List<URL> references() throws IOException {
     return Collections.list(getClass().getClassLoader().getResources("reference.conf"));
+  }
+
+  private Config read(Config additional, String pekko) {
+    return EmbeddedConfig.read(additional.withFallback(Nodes.config(folder, 7355, "")), ConfigFactory.parseString(pekko),
+        new ApplicationFrontend(Map.of(), Map.of(), Set.of(), ContextLoader.FLOTILLA)).config();
   }
 
   private Config read(List<URL> references, String pekko) {
@@ -55,9 +69,7 @@ class EmbeddedConfigTest {
       }
     });
     try {
-      Config application = Nodes.config(folder, 7355, "");
-      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko),
-          new ApplicationFrontend(Map.of(), Map.of(), Set.of(), ContextLoader.FLOTILLA)).config();
+      return read(ConfigFactory.empty(), pekko);
     } finally {
       thread.setContextClassLoader(before);
     }
