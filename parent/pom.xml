@@ -58,6 +58,7 @@
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <shedlock.version>7.12.0</shedlock.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->

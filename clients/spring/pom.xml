@@ -9,8 +9,8 @@
     <relativePath>../../parent/pom.xml</relativePath>
   </parent>
   <artifactId>flotilla-spring</artifactId>
-  <name>Flotilla locks for Spring</name>
-  <description>The LockRegistry of Spring Integration, on Java 17 or newer.</description>
+  <name>Flotilla for Spring</name>
+  <description>Auto-configuration for Spring Boot, and locks for Spring Integration and ShedLock, on Java 17 or newer.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -33,6 +33,14 @@
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-health</artifactId>
       <version>${spring-boot.version}</version><scope>provided</scope>
     </dependency>
+    <!-- Boot 3 has its health classes here. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
+      <version>${spring-boot3.version}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Otherwise the compiler warns about the annotations of the health classes. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><scope>provided</scope></dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version><scope>provided</scope>
@@ -47,4 +55,44 @@
     </dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Tests the auto-configuration again, with Boot 3 instead of Boot 4. -->
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>boot3</id><phase>integration-test</phase><goals><goal>test</goal></goals>
+                <configuration>
+                  <test>FlotillaAutoConfigurationTest</test>
+                  <reportNameSuffix>boot3</reportNameSuffix>
+                  <systemPropertyVariables><boot3>true</boot3></systemPropertyVariables>
+                  <classpathDependencyExcludes><exclude>org.springframework*:*</exclude></classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-integration</artifactId>
+                      <version>${spring-boot3.version}</version>
+                      <exclusions><exclusion><groupId>*</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion></exclusions>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
+                      <version>${spring-boot3.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId>
+                      <version>${spring-boot3.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

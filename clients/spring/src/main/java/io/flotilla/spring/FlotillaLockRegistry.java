@@ -16,7 +16,7 @@ import org.springframework.integration.support.locks.LockRegistry;
  * }</pre>
  */
 public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock>, DisposableBean {
-  private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
+  static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
   private final Acquisitions acquisitions;
   private final String prefix;

@@ -1,0 +1,91 @@
+package io.flotilla.spring;
+
+import io.flotilla.client.Flotilla;
+import io.flotilla.client.FlotillaBuilder;
+import io.flotilla.client.NotAppliedException;
+import io.flotilla.client.NotAppliedException.Reason;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.util.ResourceUtils;
+
+/** Makes the client from the settings. Each failure names the setting to correct. */
+final class ClientFactory {
+  private static final System.Logger LOG = System.getLogger("io.flotilla.spring");
+  private static final int MAX_TOKEN_BYTES = 4096;
+  /** The characters around the word may be blanks or any byte order mark. */
+  private static final Pattern ONE_WORD = Pattern.compile("\\P{Graph}*(\\p{Graph}+)\\P{Graph}*");
+
+  private ClientFactory() {}
+
+  static FlotillaBuilder builder(Settings settings, Supplier<SslBundles> bundles) {
+    settings.throwIfUnknown();
+    settings.throwIfBoth(Settings.TOKEN, Settings.TOKEN_FILE);
+    settings.throwIfBoth(Settings.CA_FILE, Settings.SSL_BUNDLE);
+
+    FlotillaBuilder builder = Settings.checked(Settings.URLS, () -> Flotilla.at(settings.urls().orElseThrow()));
+    settings.get(Settings.TIMEOUT, Duration.class)
+        .ifPresent(timeout -> Settings.checked(Settings.TIMEOUT, () -> builder.timeout(timeout)));
+    settings.text(Settings.TOKEN)
+        .ifPresent(token -> Settings.checked(Settings.TOKEN, () -> builder.token(token)));
+    settings.text(Settings.TOKEN_FILE)
+        .ifPresent(file -> builder.tokenSupplier(() -> Settings.checked(Settings.TOKEN_FILE, () -> readToken(file))));
+    settings.text(Settings.CA_FILE)
+        .ifPresent(file -> Settings.checked(Settings.CA_FILE, () -> builder.trust(ResourceUtils.getFile(file).toPath())));
+    settings.text(Settings.SSL_BUNDLE)
+        .ifPresent(name -> Settings.checked(Settings.SSL_BUNDLE, () -> builder.sslContext(contextOf(bundles.get(), name))));
+    return builder;
+  }
+
+  private static String readToken(String file) throws IOException {
+    try (InputStream input = new FileInputStream(ResourceUtils.getFile(file))) {
+      String text = new String(input.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.ISO_8859_1);
+      Matcher word = ONE_WORD.matcher(text.replace("\0", "")); // UTF-16 has a zero in each character.
+      if (!word.matches()) {
+        throw new IOException(file + ": must contain one token and nothing else");
+      }
+      return word.group(1);
+    }
+  }
+
+  private static SSLContext contextOf(SslBundles bundles, String name) {
+    SslBundle bundle = bundles.getBundle(name);
+    if (bundle.getOptions().isSpecified()) {
+      throw new IllegalArgumentException("the bundle '" + name + "' must not have options, because the client cannot apply them");
+    }
+    return bundle.createSslContext();
+  }
+
+  static Flotilla connect(FlotillaBuilder builder, Settings settings) {
+    boolean failsFast = settings.get(Settings.FAIL_FAST, Boolean.class).orElse(true);
+    try {
+      return builder.connect();
+    } catch (IllegalArgumentException e) {
+      throw new StartupException(Settings.URLS + ": " + e.getMessage());
+    } catch (NotAppliedException e) {
+      if (failsFast || e.reason() != Reason.UNAVAILABLE) {
+        throw new StartupException(explain(e, settings));
+      }
+      LOG.log(System.Logger.Level.WARNING, "Starting although Flotilla is unavailable: " + e.getMessage());
+      return builder.build();
+    }
+  }
+
+  private static String explain(NotAppliedException failure, Settings settings) {
+    String message = ": " + failure.getMessage();
+    return switch (failure.reason()) {
+      case UNAUTHORIZED -> (settings.text(Settings.TOKEN_FILE).isPresent() ? Settings.TOKEN_FILE : Settings.TOKEN) + message;
+      case UNTRUSTED -> (settings.text(Settings.CA_FILE).isPresent() ? Settings.CA_FILE : Settings.SSL_BUNDLE) + message;
+      case UNAVAILABLE -> Settings.URLS + message + ". To start while the cluster is down, set flotilla.fail-fast=false";
+      default -> Settings.URLS + message;
+    };
+  }
+}
