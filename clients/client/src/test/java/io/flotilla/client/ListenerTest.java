@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,6 +143,8 @@ class ListenerTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("clients")
   void aFullQueueEndsACall() {
     client = at(SILENT).build();
     List<CompletableFuture<?>> calls = new ArrayList<>();
