@@ -55,6 +55,7 @@ import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
 import io.flotilla.traffic.RequestMonitor;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -82,6 +83,7 @@ final class NodeWiring {
   private final List<ServiceFrontend.Started> services = new ArrayList<>();
   private final Credentials credentials;
   private final NodeCore.Running running;
+  private final OperationsRoutes operations;
   private final List<Route> routes;
 
   /** Starts everything except the REST API. */
@@ -115,6 +117,8 @@ final class NodeWiring {
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     SpaceReclaimer.of(node).orElseThrow().start();
+    GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
+    operations = new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges);
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     SlowRequestMetrics.bindTo(metrics, NodeHealth.requestsOf(node));
@@ -200,6 +204,10 @@ final class NodeWiring {
     return running.admin().readiness().thenApply(replicas -> replicas.withServices(core.whyNotReady()));
   }
 
+  CompletionStage<List<Meter>> meters() {
+    return operations.refreshGauges().thenApply(_ -> metrics.getMeters());
+  }
+
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
     return HttpServer.start(system, EventLoops.of(system), new HttpServer.Setup(http, routes, credentials, core::identity,
@@ -211,7 +219,6 @@ final class NodeWiring {
   }
 
   private List<Route> allRoutes(Samples samples) {
-    GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
     SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
@@ -223,7 +230,7 @@ final class NodeWiring {
         new LogLevelRoutes(core.context().self().id(), ProcessLog.levels(system), http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
-        new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),
+        operations.routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes());
     return Stream.concat(services.stream().map(ServiceFrontend.Started::routes), own).flatMap(List::stream).toList();

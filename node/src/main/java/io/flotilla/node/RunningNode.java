@@ -4,7 +4,9 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.node.NodeRun.Failure;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.port.loop.EventLoops;
+import io.micrometer.core.instrument.Meter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,6 +64,11 @@ public final class RunningNode {
   /** What {@code /readyz} shows. */
   public CompletionStage<ClusterAdmin.Readiness> readiness() {
     return wiring.thenCompose(NodeWiring::readiness);
+  }
+
+  /** What {@code /metrics} shows. */
+  public CompletionStage<List<Meter>> meters() {
+    return wiring.thenCompose(NodeWiring::meters);
   }
 
   /** Hands the leaderships over, answers the HTTP requests in progress, and stops. */

@@ -11,6 +11,7 @@ import io.flotilla.node.RunningNode;
 import io.flotilla.persistence.DataDirectory;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.work.WholeStart;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,12 +42,14 @@ public final class FlotillaNode implements AutoCloseable {
 
   private final NodeSettings settings;
   private final ApplicationFrontend application;
+  private final Optional<MeterMirror> mirror;
   private final RunningNode running;
   private final CompletableFuture<Optional<IllegalStateException>> end;
 
-  private FlotillaNode(NodeSettings settings, ApplicationFrontend application, DataDirectory folder) {
+  private FlotillaNode(NodeSettings settings, ApplicationFrontend application, Optional<MeterMirror> mirror, DataDirectory folder) {
     this.settings = settings;
     this.application = application;
+    this.mirror = mirror;
     running = RunningNode.start(settings, folder);
     end = running.ended().toCompletableFuture().whenCompleteAsync((_, _) -> {
       try {
@@ -54,6 +57,7 @@ public final class FlotillaNode implements AutoCloseable {
         application.closeClient();
       } finally {
         running.stopped().thenRun(folder::close); // A node that has not stopped in time may still write.
+        mirror.ifPresent(MeterMirror::close);
       }
     }, application.virtualThreads()).thenApply(failure -> failure.map(application.failures()::explain));
   }
@@ -180,6 +184,7 @@ public final class FlotillaNode implements AutoCloseable {
     private final Map<String, Integer> versions = new TreeMap<>();
     private final Set<String> retired = new TreeSet<>();
     private Config pekko = ConfigFactory.empty();
+    private Optional<MeterRegistry> metrics = Optional.empty();
     private Duration startTimeout = Duration.ofMinutes(1);
 
     private Builder(Config config) {
@@ -243,6 +248,16 @@ public final class FlotillaNode implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds the node's {@code flotilla.*} meters to the application's registry until the node stops. Their tag {@code flotilla.node} has
+     * the node's id, so nodes that share a registry need different ids. Timers have only their count and total time. New meters and the
+     * gauges of replicas are updated every 5 s.
+     */
+    public Builder metrics(MeterRegistry registry) {
+      metrics = Optional.of(Objects.requireNonNull(registry, "registry"));
+      return this;
+    }
+
     /** Sets how long {@link #start} waits for a node that is alone. The default is a minute. */
     public Builder startTimeout(Duration timeout) {
       startTimeout = Objects.requireNonNull(timeout, "timeout");
@@ -268,8 +283,9 @@ public final class FlotillaNode implements AutoCloseable {
     private FlotillaNode launch(ApplicationFrontend application) {
       NodeSettings settings = EmbeddedConfig.read(config, pekko, application);
       ListeningPorts.check(settings);
+      Optional<MeterMirror> mirror = metrics.map(registry -> new MeterMirror(registry, settings.self().id()));
       try {
-        FlotillaNode node = new FlotillaNode(settings, application, DataDirectory.open(settings.folder(), settings.self().id()));
+        FlotillaNode node = new FlotillaNode(settings, application, mirror, DataDirectory.open(settings.folder(), settings.self().id()));
         CompletableFuture.anyOf(node.running.started().toCompletableFuture(), node.end).join();
         return node;
       } catch (DataDirectory.RefusedException | UncheckedIOException refused) {
@@ -281,6 +297,7 @@ public final class FlotillaNode implements AutoCloseable {
       try {
         node.throwIfEnded();
         node.awaitReadyWhile(node.application::isAlone, startTimeout);
+        node.mirror.ifPresent(mirror -> mirror.start(node.running::meters, node.application.virtualThreads()));
         return node;
       } catch (RuntimeException failed) {
         node.crash();

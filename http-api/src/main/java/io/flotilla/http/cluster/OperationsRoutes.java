@@ -73,11 +73,16 @@ public final class OperationsRoutes {
 
   private CompletionStage<Response> metrics(Call call) {
     call.query();
+    return refreshGauges().thenApplyAsync(_ -> Response.of(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Updates the gauges whose figures come from the node's replicas. */
+  public CompletionStage<?> refreshGauges() {
     return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenCompose(replicas -> {
       gauges.show(replicas);
       boolean isWitness = replicas.values().stream().map(ClusterAdmin.ReplicaView::node).anyMatch(PeerId::isWitness);
       return refresh.refresh(isWitness ? Set.of() : replicas.keySet()); // A witness has no state to measure.
-    }).thenApplyAsync(_ -> Response.of(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8)));
+    });
   }
 
   private static Response status(String word) {
