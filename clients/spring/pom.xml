@@ -76,15 +76,21 @@
                     <dependency>
                       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-integration</artifactId>
                       <version>${spring-boot3.version}</version>
-                      <exclusions><exclusion><groupId>*</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion></exclusions>
+                      <exclusions>
+                        <exclusion><groupId>*</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion>
+                        <exclusion><groupId>io.projectreactor</groupId><artifactId>*</artifactId></exclusion>
+                        <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+                      </exclusions>
                     </dependency>
                     <dependency>
                       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
                       <version>${spring-boot3.version}</version>
+                      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
                     </dependency>
                     <dependency>
                       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId>
                       <version>${spring-boot3.version}</version>
+                      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
                     </dependency>
                   </additionalClasspathDependencies>
                 </configuration>
