@@ -76,6 +76,10 @@
       <!-- Otherwise Spring would choose the version of the node's Micrometer. -->
       <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version><scope>test</scope>
+    </dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The archive that a scenario unpacks. -->
