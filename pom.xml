@@ -43,6 +43,7 @@
     <module>node</module>
     <module>embedded/node</module>
     <module>embedded/junit</module>
+    <module>embedded/testkit</module>
     <module>clients/pekko-lease</module>
     <module>clients/spring</module>
     <module>examples</module>
@@ -58,6 +59,7 @@
     <!-- The scenarios come last in the reactor because they depend on the topmost module. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-testkit</artifactId><scope>test</scope></dependency>
     <!-- The command line already brings the classes of the node. -->
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><scope>test</scope>
@@ -130,6 +132,7 @@
             <root>${project.basedir}/src/test/java</root>
             <root>${project.basedir}/src/test/shared/openapi</root>
             <root>${project.basedir}/src/test/shared/tls</root>
+            <root>${project.basedir}/src/test/shared/jobs</root>
           </compileSourceRoots>
         </configuration>
         <executions><execution><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution></executions>

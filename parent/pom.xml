@@ -113,6 +113,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-pekko-lease</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-spring</artifactId><version>${project.version}</version></dependency>
       <dependency>

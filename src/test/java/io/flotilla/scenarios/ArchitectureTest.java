@@ -41,6 +41,7 @@ class ArchitectureTest {
       .layer("node").definedBy("io.flotilla.node..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..")
       .layer("embedded").definedBy("io.flotilla.embedded..")
+      .layer("testkit").definedBy("io.flotilla.testkit..")
       .layer("backup").definedBy("io.flotilla.backup..")
       .layer("benchmarks").definedBy("io.flotilla.bench..")
       .layer("cli-support").definedBy("io.flotilla.terminal..", "io.flotilla.signer..")
@@ -59,6 +60,7 @@ class ArchitectureTest {
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("embedded").mayNotBeAccessedByAnyLayer()
+      .whereLayer("testkit").mayNotBeAccessedByAnyLayer()
       .whereLayer("node").mayOnlyBeAccessedByLayers("cli", "embedded")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded", "node")
       .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "simulation")
@@ -76,7 +78,7 @@ class ArchitectureTest {
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
           "zookeeper", "etcd", "file-store", "s3", "node")
       .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
-          "zookeeper", "etcd", "file-store", "node");
+          "zookeeper", "etcd", "file-store", "node", "testkit");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
@@ -89,7 +91,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule EACH_STATE_MACHINE_IS_IN_BACKUPS = classes().that().areAssignableTo(StateMachine.class)
       .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..",
-          "io.flotilla.kv.salvage")
+          "io.flotilla.kv.salvage", "io.flotilla.testkit")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
           + "|Application|RegistryState|JobsState|BackupNotes|PartialBackup|LastChecks)Machine");
 

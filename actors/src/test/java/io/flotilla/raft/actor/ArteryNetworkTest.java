@@ -12,6 +12,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
+import io.flotilla.testkit.internal.TrueTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -420,14 +420,14 @@ class ReplicaSupervisorTest {
     cluster.write("a");
     TestProbe<ReplicaSupervisor.Stopped> operator = TEST_KIT.createTestProbe();
 
-    cluster.group(N1).tell(new ReplicaSupervisor.Stop(operator.getRef()));
+    cluster.supervisor(N1).tell(new ReplicaSupervisor.Stop(operator.getRef()));
     String groupId = operator.receiveMessage().groupId();
     assertThat(cluster.ask(N1, List.of(cluster.propose("b")))).hasOnlyElementsOfType(Reply.NotLeader.class);
     assertThat(cluster.status(N1).role()).isEqualTo("stopped");
-    cluster.group(N1).tell(new ReplicaSupervisor.Stop(operator.getRef())); // a second Stop is answered too
+    cluster.supervisor(N1).tell(new ReplicaSupervisor.Stop(operator.getRef())); // a second Stop is answered too
     assertThat(operator.receiveMessage().groupId()).isEqualTo(groupId);
 
-    cluster.group(N1).tell(new ReplicaSupervisor.Start(cluster.replica(N1, Membership.ofVoters(TestCluster.peers("n1")))));
+    cluster.supervisor(N1).tell(new ReplicaSupervisor.Start(cluster.replica(N1, Membership.ofVoters(TestCluster.peers("n1")))));
     cluster.write("c");
     assertThat(cluster.state(N1)).isEqualTo("a;c;");
   }
@@ -460,7 +460,7 @@ class ReplicaSupervisorTest {
     assertThat(cluster.awaitFailure().cause()).hasMessageContaining("log");
     assertThat(cluster.ask(N1, List.of(cluster.propose("b")))).hasOnlyElementsOfType(Reply.NotLeader.class);
     InMemoryJournal.FAILING.remove(cluster.persistenceId(N1));
-    cluster.group(N1).tell(new ReplicaSupervisor.Start(cluster.replica(N1, Membership.NONE)));
+    cluster.supervisor(N1).tell(new ReplicaSupervisor.Start(cluster.replica(N1, Membership.NONE)));
     cluster.write("c");
     assertThat(cluster.state(N1)).isEqualTo("a;c;");
   }

@@ -13,7 +13,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
-import java.time.Duration;
+import io.flotilla.testkit.internal.Replicas;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,36 +22,20 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.ActorRef;
 
-/** Test support: replicas of one group in one actor system, on a network that can be cut. */
-final class TestCluster {
-  private static final AtomicInteger GROUPS = new AtomicInteger();
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration ANSWER = Duration.ofSeconds(1);
-
-  private final ActorTestKit testKit;
+/** The test kit's replicas with an {@link AppendMachine}, on storage in memory whose writes can fail. */
+final class TestCluster extends Replicas {
   private final RaftGroupSettings settings;
-  private final String groupId = "g" + GROUPS.incrementAndGet();
-  private final Map<PeerId, ActorRef<ReplicaSupervisor.Command>> running = new ConcurrentHashMap<>();
-  private final Set<PeerId> cut = ConcurrentHashMap.newKeySet();
-  private final TrueTimeouts timeouts = new TrueTimeouts(peer -> running.containsKey(peer) && !cut.contains(peer));
   private final List<RaftMessage> sent = Collections.synchronizedList(new ArrayList<>());
-  private final TestProbe<ReplicaSupervisor.Failed> failures;
   private long nextRequestId;
 
   TestCluster(ActorTestKit testKit, RaftGroupSettings settings) {
-    this.testKit = testKit;
+    super(testKit);
     this.settings = settings;
-    this.failures = testKit.createTestProbe();
   }
 
   /** The configuration of a test's actor system. */
@@ -83,40 +67,16 @@ final class TestCluster {
     return this;
   }
 
-  /** Starts a new replica, or restarts a stopped one from its journal. */
-  void start(PeerId peer, Membership bootstrap) {
-    running.put(peer, testKit.spawn(ReplicaSupervisor.create(replica(peer, bootstrap), failures.getRef())));
-  }
-
-  /** The dependencies of a replica. */
-  ReplicaSpec replica(PeerId peer, Membership bootstrap) {
-    return timeouts.applyTo(new ReplicaSpec(groupId, peer, bootstrap, settings, AppendMachine::new, network(peer),
+  @Override
+  protected ReplicaSpec specify(PeerId peer, Membership bootstrap, Network network) {
+    return new ReplicaSpec(groupId, peer, bootstrap, settings, AppendMachine::new, network,
         InMemoryJournal.archive(), InMemorySnapshotStore.archive(), TemporarySpool.create(), RaftClock.system(),
-        RandomGeneratorFactory.getDefault().create(peer.hashCode())));
+        RandomGeneratorFactory.getDefault().create(peer.hashCode()));
   }
 
-  /** Stops a replica. Its journal and its snapshots are kept. */
-  void stop(PeerId peer) {
-    testKit.stop(running.remove(peer), PATIENCE);
-  }
-
-  /** Waits for a replica that stays stopped after a failure. */
-  ReplicaSupervisor.Failed awaitFailure() {
-    return failures.receiveMessage(PATIENCE);
-  }
-
-  /** Isolates a replica: from now on it neither sends nor receives. */
-  void cut(PeerId peer) {
-    cut.add(peer);
-  }
-
-  /** From now on, an isolated leader steps down. */
-  void checkQuorum() {
-    timeouts.checkQuorum();
-  }
-
-  void heal() {
-    cut.clear();
+  @Override
+  protected void onDelivery(RaftMessage message) {
+    sent.add(message);
   }
 
   /** All messages that peers have sent so far. */
@@ -126,83 +86,25 @@ final class TestCluster {
 
   /** Waits until the follower has acknowledged an entry. The acknowledgement then reaches the leader, even after a cut. */
   void awaitAcknowledgement(PeerId follower) {
-    awaitThat("an acknowledgement of " + follower, () -> sent().stream()
+    await("an acknowledgement of " + follower, () -> sent().stream()
         .filter(message -> message.from().equals(follower))
         .filter(message -> message instanceof RaftMessage.AppendAccepted accepted && accepted.matchIndex() > 0)
-        .findFirst().orElse(null));
+        .findFirst());
   }
 
   String persistenceId(PeerId peer) {
     return "raft|%s|%s".formatted(groupId, peer);
   }
 
-  ActorRef<ReplicaSupervisor.Command> group(PeerId peer) {
-    return running.get(peer);
-  }
-
-  private Network network(PeerId from) {
-    return message -> {
-      ActorRef<ReplicaSupervisor.Command> receiver = running.get(message.to());
-      if (receiver != null && !cut.contains(from) && !cut.contains(message.to())) {
-        sent.add(message.message());
-        receiver.tell(message);
-      }
-    };
-  }
-
   // Clients and operators
 
   void send(PeerId to, RaftPeer.Command command) {
-    running.get(to).tell(command);
-  }
-
-  /** Retries if the replica fails and restarts, because then a request may get no reply. */
-  ReplicaStatus status(PeerId peer) {
-    return testKit.createTestProbe().awaitAssert(PATIENCE, () -> {
-      TestProbe<ReplicaStatus> probe = testKit.createTestProbe(ReplicaStatus.class);
-      send(peer, new RaftPeer.GetStatus(probe.getRef()));
-      return probe.receiveMessage(ANSWER);
-    });
-  }
-
-  /** Waits until all replicas that are not isolated follow the same leader, and returns it. */
-  PeerId leader() {
-    return awaitThat("one leader", () -> running.keySet().stream()
-        .filter(peer -> !cut.contains(peer))
-        .filter(peer -> status(peer).role().equals("leader"))
-        .filter(peer -> running.keySet().stream().filter(other -> !cut.contains(other))
-            .allMatch(other -> status(other).leaderId().filter(peer::equals).isPresent()))
-        .findFirst().orElse(null));
+    supervisor(to).tell(command);
   }
 
   /** Waits for any replica that leads. Unlike {@link #leader}, it does not wait until the other replicas know it, because some may not be members. */
   PeerId anyLeader() {
-    return awaitThat("a leader", () -> running.keySet().stream()
-        .filter(peer -> !cut.contains(peer) && status(peer).role().equals("leader"))
-        .findFirst().orElse(null));
-  }
-
-  ReplicaStatus awaitStatus(PeerId peer, Predicate<ReplicaStatus> condition) {
-    return awaitThat("status of " + peer, () -> {
-      ReplicaStatus status = status(peer);
-      return condition.test(status) ? status : null;
-    });
-  }
-
-  private <T> T awaitThat(String what, Supplier<T> found) {
-    return testKit.createTestProbe().awaitAssert(PATIENCE, () -> {
-      T value = found.get();
-      if (value == null) {
-        throw new AssertionError(what + ": not yet; " + statuses());
-      }
-      return value;
-    });
-  }
-
-  private Map<PeerId, ReplicaStatus> statuses() {
-    Map<PeerId, ReplicaStatus> all = new TreeMap<>();
-    running.keySet().forEach(peer -> all.put(peer, status(peer)));
-    return all;
+    return await("a leader", () -> reachable().stream().filter(peer -> status(peer).isLeader()).findFirst());
   }
 
   /** Sends requests to one replica, and returns the replies in the order of the requests. */
@@ -263,7 +165,8 @@ final class TestCluster {
   }
 
   void awaitState(PeerId peer, String expected) {
-    awaitThat("state of " + peer + " is " + expected, () -> state(peer).equals(expected) ? expected : null);
+    await("the state %s at %s".formatted(expected, peer), () -> ask(peer, List.of(staleRead())).stream()
+        .filter(reply -> reply instanceof Reply.Answered && text(reply).equals(expected)).findFirst());
   }
 
   static String text(Reply reply) {

@@ -1,4 +1,4 @@
-package io.flotilla.raft.actor;
+package io.flotilla.testkit.internal;
 
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Input;
@@ -8,6 +8,7 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
 import io.flotilla.raft.Timer;
+import io.flotilla.raft.actor.ReplicaSpec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,17 +18,17 @@ import java.util.function.Predicate;
  * The core for the replicas of one group, with a perfect failure detector. A timeout takes effect only if the leader
  * is really gone. Otherwise a slow machine could change the leader at any point of a test. Thread-safe.
  */
-final class TrueTimeouts implements RaftAlgorithm {
+public final class TrueTimeouts implements RaftAlgorithm {
   private final Predicate<PeerId> isReachable;
   private final Map<PeerId, Role> roles = new ConcurrentHashMap<>();
   private volatile boolean checksQuorum;
 
-  TrueTimeouts(Predicate<PeerId> isReachable) {
+  public TrueTimeouts(Predicate<PeerId> isReachable) {
     this.isReachable = isReachable;
   }
 
   /** Returns the same replica with this algorithm. The replica has no role until it has recovered. */
-  ReplicaSpec applyTo(ReplicaSpec replica) {
+  public ReplicaSpec applyTo(ReplicaSpec replica) {
     roles.remove(replica.self());
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(),
         replica.stateMachines(), replica.machineMayBlock(), replica.network(), replica.journalArchive(), replica.snapshotArchive(), replica.spool(), replica.databases(),

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.flotilla</groupId>
+    <artifactId>flotilla-parent</artifactId>
+    <version>1.3.0</version>
+    <relativePath>../../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>flotilla-testkit</artifactId>
+  <name>Flotilla test kit</name>
+  <description>Raft groups in Pekko's ActorTestKit, with partitions, crashes and restarts.</description>
+
+  <properties>
+    <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-actors</artifactId></dependency>
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

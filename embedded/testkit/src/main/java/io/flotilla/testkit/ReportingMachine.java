@@ -1,0 +1,75 @@
+package io.flotilla.testkit;
+
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reports the exceptions of a state machine that its replica would only log. Like an embedded node, it accepts a null
+ * reply, and a snapshot that closes its stream.
+ */
+record ReportingMachine(StateMachine machine, Consumer<Throwable> onThrow) implements StateMachine {
+  @Override
+  public byte[] apply(long index, long timeMillis, byte[] command) {
+    return reporting(() -> Objects.requireNonNullElse(machine.apply(index, timeMillis, command), new byte[0]));
+  }
+
+  @Override
+  public Optional<byte[]> query(byte[] query) {
+    return reporting(() -> Objects.requireNonNull(machine.query(query), "query() has returned null"));
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    SnapshotContent content = Objects.requireNonNull(machine.snapshot(), "snapshot() has returned null");
+    return out -> out.write(reporting(() -> bytesOf(content)));
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    machine.restore(content);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return machine.sizeBytes();
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return machine.alarm();
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    CommandCheck check = machine.commandCheck();
+    return command -> reporting(() -> check.refusalOf(command));
+  }
+
+  private static byte[] bytesOf(SnapshotContent content) {
+    try {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      content.writeTo(bytes);
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private <T> T reporting(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (RuntimeException | Error thrown) {
+      onThrow.accept(thrown);
+      throw thrown;
+    }
+  }
+}
