@@ -18,7 +18,7 @@ final class OfferedClasses {
       "kv.table.Tables", "kv.table.TableException", "kv.row.TableLimits", "kv.register.Registers",
       "raft.machine.StateMachine", "raft.machine.StateParts", "raft.machine.UnknownEntryException",
       "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster", "junit.MachineVersion",
-      "junit.SharedCluster",
+      "junit.SharedCluster", "testkit.TestGroup",
       "spring.FlotillaLockRegistry", "spring.FlotillaLockProvider", "spring.FlotillaObservations", "spring.FlotillaAutoConfiguration",
       "persistence.CorruptedDataException", "persistence.StreamedSnapshot", "persistence.kryo.KryoModule",
       "persistence.kryo.RecordModule", "persistence.kryo.Wire", "persistence.rocksdb.RocksPersistence",
