@@ -22,7 +22,10 @@ public interface FlotillaListener {
     NOT_APPLIED,
     /** The write may have taken effect, or still may. */
     UNKNOWN,
-    /** The result is no longer needed, for example after an interrupt. That is no error. A write may still take effect. */
+    /**
+     * The result is no longer needed, as after an interrupt, or for the long polls and renewals of a closed client. That is no
+     * error. A write may still take effect.
+     */
     CANCELLED
   }
 
@@ -41,7 +44,8 @@ public interface FlotillaListener {
 
   /**
    * Begins a call, before it waits in the client's queue. It runs on the caller's thread, except for renewals, long polls,
-   * later pages, later steps of a table's creation or drop, and the calls of a followed copy or an asynchronous transaction.
+   * later pages, later steps of a ping or of a table's creation or drop, and the calls of a followed copy or an
+   * asynchronous transaction.
    *
    * <p>The operation is one of these, and later versions may add others. Those that end with {@code .wait} are long polls,
    * so their duration is not a latency.

@@ -144,14 +144,26 @@ final class LockRequest {
 
   /** All attempts to join have the same stamp. So a repetition keeps the place, and only waits for the turn. */
   private void join(boolean isQueued) {
-    CompletableFuture<OptionalLong> token;
-    synchronized (this) {
-      if (isLeaving) {
-        return;
-      }
-      token = isQueued ? transport.send(joinRequest(true)) : transport.send(joinRequest(false), firstJoin);
-      joining = Optional.of(token);
+    Request<OptionalLong> request = joinRequest(isQueued);
+    Reporter.Report report = isQueued ? transport.reporter().begin(request.operation()) : firstJoin;
+    Optional<CompletableFuture<OptionalLong>> token = maybeSend(request, report);
+    if (token.isPresent()) {
+      follow(token.get(), isQueued);
+    } else if (isQueued) {
+      report.cancel();
     }
+  }
+
+  private synchronized Optional<CompletableFuture<OptionalLong>> maybeSend(Request<OptionalLong> join, Reporter.Report report) {
+    if (isLeaving) {
+      return Optional.empty();
+    }
+    CompletableFuture<OptionalLong> token = transport.send(join, report);
+    joining = Optional.of(token);
+    return Optional.of(token);
+  }
+
+  private void follow(CompletableFuture<OptionalLong> token, boolean isQueued) {
     Futures.whenEnded(token, (granted, failure) -> {
       if (failure != null) {
         onJoinFailed(failure, isQueued);

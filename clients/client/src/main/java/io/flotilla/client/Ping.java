@@ -18,15 +18,15 @@ final class Ping {
     Request<String> session =
         Request.read("ping", "ping", Message.of("GET", "/v1/session"), answer -> prefixOf(answer.body()));
     Futures.continueWith(transport.send(session), result, prefix -> {
-      CompletableFuture<?> read = transport.send(Operation.get(prefix + KEY).request(Result::entry));
-      Futures.continueWith(read, result, entry -> result.complete(null));
+      Message get = Message.of("GET", "/v1/kv").withSegment(prefix + KEY);
+      Request<Void> read = Request.read("ping", "ping", get, answer -> null);
+      Futures.continueWith(transport.send(read.expecting(404)), result, result::complete);
     });
     return result;
   }
 
+  /** A prefix such as {@code s3://logs/} also permits the keys that begin with it. */
   private static String prefixOf(JsonObject user) {
-    return Stream.concat(user.strings("write").stream(), user.strings("read").stream())
-        .filter(prefix -> !prefix.startsWith("s3://") && !prefix.startsWith("etcd://"))
-        .findFirst().orElse("");
+    return Stream.concat(user.strings("write").stream(), user.strings("read").stream()).findFirst().orElse("");
   }
 }

@@ -9,6 +9,7 @@ import static io.flotilla.client.FakeNode.refuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.client.FakeNode.Script;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,12 @@ class ListenerTest {
 
   private static Script grantsExcept(String target, Script script) {
     return request -> (request.target().contains(target) ? script : GRANTS).answer(request);
+  }
+
+  private static void holdLongPolls(FakeNode.Received request) throws IOException {
+    if (!request.target().contains("wait=5")) {
+      request.reply(200, "{\"lease\":\"L\",\"ahead\":1,\"revision\":1,\"events\":[],\"next\":\"1\"}");
+    }
   }
 
   @AfterEach
@@ -177,8 +185,7 @@ class ListenerTest {
 
   @Test
   void longPollsHaveTheirOwnNames() {
-    Script queues = request -> request.reply(200, "{\"lease\":\"L\",\"ahead\":1,\"revision\":1,\"events\":[],\"next\":\"1\"}");
-    client = at(request -> (request.target().contains("wait=5") ? SILENT : queues).answer(request)).build();
+    client = at(ListenerTest::holdLongPolls).build();
     client.watch("k", event -> {}).close();
     CompletableFuture<Lock> lock = client.async().lock("k", LONG);
     await("the lock's poll", () -> starts.size() >= 5);
@@ -186,6 +193,65 @@ class ListenerTest {
 
     await("the ends", () -> ends.containsAll(
         List.of("watch.start SUCCESS", "watch.wait CANCELLED", "lock.acquire SUCCESS", "lock.wait CANCELLED")));
+  }
+
+  @Test
+  void aCloseCancelsLongPolls() {
+    client = at(ListenerTest::holdLongPolls).build();
+    client.watch("k", event -> {});
+    CompletableFuture<Lock> lock = client.async().lock("k", LONG);
+    await("the lock's poll", () -> starts.size() >= 5);
+    client.close();
+    failureOf(lock);
+
+    await("all ends", () -> ends.size() >= starts.size());
+    assertThat(ends).contains("watch.wait CANCELLED", "lock.wait CANCELLED").noneMatch(end -> end.endsWith("error"));
+  }
+
+  @Test
+  void aCloseCancelsARenewal() {
+    client = at(grantsExcept("keepalive", request -> client.close())).build();
+    await("a renewal before the expiry", () -> {
+      client.lease("k", Duration.ofSeconds(1)).lost().toCompletableFuture().join();
+      return ends.stream().anyMatch(end -> end.startsWith("lease.renew"));
+    });
+    assertThat(ends).contains("lease.renew CANCELLED");
+  }
+
+  @Test
+  void aSlowListenerDoesNotBlockTheCancellationOfALock() {
+    CompletableFuture<Void> entered = new CompletableFuture<>();
+    CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+    CompletableFuture<Void> hasFuture = new CompletableFuture<>();
+    client = at(request -> {
+      hasFuture.join(); // Otherwise the poll could begin on the test's thread.
+      holdLongPolls(request);
+    }).listener(new FlotillaListener() {
+      @Override
+      public Call onCall(String operation) {
+        if (operation.equals("lock.wait")) {
+          entered.complete(null);
+          mayReturn.completeOnTimeout(null, 1, TimeUnit.MINUTES).join();
+        }
+        return new Recorder().onCall(operation);
+      }
+    }).build();
+    CompletableFuture<Lock> lock = client.async().lock("k", LONG);
+    hasFuture.complete(null);
+    await("the listener", entered::isDone);
+
+    lock.cancel(false);
+
+    assertThat(mayReturn.complete(null)).as("the listener was still running").isTrue();
+    await("the poll's end", () -> ends.contains("lock.wait CANCELLED"));
+  }
+
+  @Test
+  void aPingIsNotCountedAsAGet() {
+    Script session = request -> request.reply(200, "{\"read\":[],\"write\":[]}");
+    client = at(request -> (request.target().equals("/v1/session") ? session : refuses(404)).answer(request)).build();
+    client.ping();
+    assertThat(ends).containsExactly("ping SUCCESS", "ping SUCCESS");
   }
 
   @Test

@@ -242,7 +242,11 @@ final class Call<T> implements Attempt.Listener {
     RuntimeException exception = transport.exceptionFor(isUnknown
         ? failure.with(Kind.OUTCOME_UNKNOWN, request.subject + " may or may not have been applied: " + failure.message())
         : failure.with(failure.kind(), request.subject + ": " + failure.message()));
-    report.end(exception);
+    if (failure.kind() == Kind.CLOSED && request.isBackground()) {
+      report.cancel();
+    } else {
+      report.end(exception);
+    }
     result.completeExceptionally(exception);
   }
 

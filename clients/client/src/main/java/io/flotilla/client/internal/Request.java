@@ -62,6 +62,11 @@ public final class Request<T> {
     return operation;
   }
 
+  /** Whether even an idle program has such requests in progress, so that a clean stop ends them. */
+  boolean isBackground() {
+    return operation.endsWith(".wait") || operation.equals("lease.renew") || operation.equals("cache.hold");
+  }
+
   /** The same request as an operation of a pipeline. */
   public Request<T> orLine(String json) {
     line = Optional.of(json);
