@@ -47,10 +47,10 @@ final class ClientFactory {
 
   private static String readToken(String file) throws IOException {
     try (InputStream input = new FileInputStream(ResourceUtils.getFile(file))) {
-      String text = new String(input.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.ISO_8859_1);
+      String text = new String(input.readNBytes(MAX_TOKEN_BYTES + 1), StandardCharsets.ISO_8859_1);
       Matcher word = ONE_WORD.matcher(text.replace("\0", "")); // UTF-16 has a zero in each character.
-      if (!word.matches()) {
-        throw new IOException(file + ": must contain one token and nothing else");
+      if (text.length() > MAX_TOKEN_BYTES || !word.matches()) {
+        throw new IOException(file + ": must contain one token and nothing else, in at most " + MAX_TOKEN_BYTES + " bytes");
       }
       return word.group(1);
     }

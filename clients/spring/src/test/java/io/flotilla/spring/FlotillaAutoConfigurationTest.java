@@ -198,6 +198,18 @@ class FlotillaAutoConfigurationTest {
   }
 
   @Test
+  void aLongTokenFileIsNotTruncated() throws IOException {
+    Path file = Files.writeString(folder.resolve("token"), adminToken + " ".repeat(4096) + "more");
+    assertStops(runner.withPropertyValues("flotilla.token=", "flotilla.token-file=" + file),
+        "flotilla.token-file: ", "at most 4096 bytes");
+  }
+
+  @Test
+  void aTokenWithoutKeyPrefixesIsHealthy() throws Exception {
+    runner.withPropertyValues("flotilla.token=" + newToken("etcd://")).run(context -> context.getBean(Flotilla.class).ping());
+  }
+
+  @Test
   void healthNeedsAQuorumAndOnlyFailFastNeedsANode() throws Exception {
     ApplicationContextRunner limited = runner.withPropertyValues("flotilla.token=" + newToken("tables/web/"));
     limited.run(context -> {
