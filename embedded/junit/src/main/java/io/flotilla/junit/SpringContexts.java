@@ -1,5 +1,6 @@
 package io.flotilla.junit;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +32,26 @@ final class SpringContexts implements ContextCustomizerFactory {
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
       String name = SharedCluster.class.getName();
       ClusterInUse used = ClusterInUse.acquire(spec, Optional.ofNullable(System.getProperty(ProcessNodes.HOME_PROPERTY)));
+      startOrRelease(used);
       // Spring destroys the first bean last. So the others can still release their locks when the JVM exits.
       ((DefaultSingletonBeanRegistry) context.getBeanFactory()).registerDisposableBean(name, used::release);
-      used.cluster().prepareForTest();
       Map<String, Object> urls = Map.of("flotilla.urls", String.join(",", used.cluster().urls()));
       context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(name, urls));
+    }
+
+    /** Spring destroys no beans of a context whose customizer has failed. */
+    private static void startOrRelease(ClusterInUse used) {
+      try {
+        used.cluster().prepareForTest();
+      } catch (RuntimeException | Error failure) {
+        used.onThrown(failure);
+        try {
+          used.release();
+        } catch (IOException e) {
+          failure.addSuppressed(e);
+        }
+        throw failure;
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.flotilla.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.client.Flotilla;
 import java.io.IOException;
@@ -46,6 +47,9 @@ class SpringContextsTest {
 
   static class Invoices extends Orders {}
 
+  @FlotillaTest(config = "flotilla.cluster.groups = many")
+  static class Broken extends Orders {}
+
   @Test
   void classesShareAContextWhoseClusterOutlivesItsBeans() throws IOException {
     TestContext orders = contextOf(Orders.class);
@@ -60,6 +64,19 @@ class SpringContextsTest {
 
     assertThat(shop.lastWrite).isEqualTo(2);
     assertThat(ofJUnit.cluster().folder()).doesNotExist();
+  }
+
+  @Test
+  void aContextReleasesAClusterThatCannotStart() throws IOException {
+    ClusterSpec spec = ClusterSpec.of(Broken.class).orElseThrow();
+    ClusterInUse first = ClusterInUse.acquire(spec, Optional.empty());
+    assertThatThrownBy(contextOf(Broken.class)::getApplicationContext).hasStackTraceContaining("flotilla.cluster.groups");
+    first.release();
+
+    ClusterInUse second = ClusterInUse.acquire(spec, Optional.empty());
+    second.release();
+    ClusterInUse.delete(first.cluster().folder());
+    assertThat(second).isNotSameAs(first);
   }
 
   @Test
