@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.client.FakeCluster.Way;
 import io.flotilla.client.NotAppliedException.Reason;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +111,14 @@ class TrustTest {
     cluster.closeLater(new ServerSocket()).bind(second.otherAddress());
 
     assertThat(trusting(der, second.urlWith("node.test")).put("k", "v").revision()).isEqualTo(7);
+  }
+
+  /** A client begins at a random URL. */
+  @RepeatedTest(10)
+  void aNodeThatIsDownDoesNotHideAnUnknownCertificate() throws IOException {
+    FlotillaBuilder builder = Flotilla.at(node(FakeNode.SUCCEEDS).url(), cluster.refusingUrl().replace("http:", "https:"));
+
+    assertNotApplied(catchThrowable(builder::connect), Reason.UNTRUSTED);
   }
 
   @Test

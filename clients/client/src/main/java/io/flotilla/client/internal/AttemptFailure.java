@@ -64,6 +64,12 @@ record AttemptFailure(Failure failure, boolean reachedNode, Retry retry) {
     return new AttemptFailure(failure.with(failure.kind(), message), reachedNode, retry);
   }
 
+  /** The failure to report. A node that is down must not hide that the others' certificates are not trusted. */
+  Failure orClearer(Failure earlier) {
+    boolean isDown = !reachedNode && failure.kind() == Kind.UNAVAILABLE;
+    return isDown && earlier.kind() == Kind.UNTRUSTED ? earlier : failure;
+  }
+
   /** Whether every node would give the same answer. */
   boolean isFinal() {
     return failure.kind() == Kind.REFUSED && retry != Retry.ONLY_AT_OTHER_URLS;

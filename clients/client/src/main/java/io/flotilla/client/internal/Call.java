@@ -182,10 +182,12 @@ final class Call<T> implements Attempt.Listener {
 
   private void onAttemptFailure(Attempt attempt, AttemptFailure failed) {
     boolean givesUp;
+    Failure reported;
     synchronized (this) {
       open.remove(attempt);
       hasLostCopy |= attempt.mayBeApplied();
-      lastFailure = failed.failure();
+      reported = hasLostCopy ? failed.failure() : failed.orClearer(lastFailure);
+      lastFailure = reported;
       if (failed.retry() == Retry.ONLY_AT_OTHER_URLS || (request.triesEachUrlOnce && !failed.reachedNode())) {
         hopeless.add(attempt.endpoint());
       }
@@ -195,7 +197,7 @@ final class Call<T> implements Attempt.Listener {
       }
     }
     if (givesUp) {
-      fail(failed.failure(), failed.coversAllCopies());
+      fail(reported, failed.coversAllCopies());
     }
   }
 
