@@ -49,9 +49,11 @@ public final class Credentials {
     if (access.copy().isEmpty()) {
       return Problem.unavailable(AccessService.NO_NAMES, 1);
     }
-    return hasToken && failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
-        : Problem.of(hasToken ? Problem.Kind.INVALID_TOKEN : Problem.Kind.UNAUTHORIZED,
-            "the request must have a valid token (Authorization: Bearer) or client certificate");
+    if (!hasToken) {
+      return Problem.of(Problem.Kind.UNAUTHORIZED, "the request must have a valid token (Authorization: Bearer) or client certificate");
+    }
+    return failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
+        : Problem.of(Problem.Kind.INVALID_TOKEN, "the request's token (Authorization: Bearer) is unknown or revoked");
   }
 
   private Optional<Caller> ofToken(String hash) {
