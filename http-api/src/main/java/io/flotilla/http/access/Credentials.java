@@ -53,7 +53,7 @@ public final class Credentials {
       return Problem.of(Problem.Kind.UNAUTHORIZED, "the request must have a valid token (Authorization: Bearer) or client certificate");
     }
     return failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
-        : Problem.of(Problem.Kind.INVALID_TOKEN, "the request's token (Authorization: Bearer) is unknown or revoked");
+        : Problem.of(Problem.Kind.INVALID_TOKEN, "the request's token (Authorization: Bearer) is unknown, expired or revoked");
   }
 
   private Optional<Caller> ofToken(String hash) {
