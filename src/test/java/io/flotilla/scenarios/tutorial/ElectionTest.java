@@ -20,7 +20,7 @@ class ElectionTest extends Lesson {
     String behind = followers.getLast();
 
     // Only the leader accepts commands.
-    assertThat(group.propose(behind, bytes("x")).join()).isInstanceOf(Reply.NotLeader.class);
+    assertThat(group.proposeAt(behind, bytes("x")).join()).isInstanceOf(Reply.NotLeader.class);
 
     // Two of three nodes are a majority, so they commit without the third.
     group.cut(behind);

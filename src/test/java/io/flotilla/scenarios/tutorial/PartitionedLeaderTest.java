@@ -18,7 +18,7 @@ class PartitionedLeaderTest extends Lesson {
 
     // The old leader appends the command to its log, but no follower receives it.
     group.cut(old);
-    CompletableFuture<Reply> lost = group.propose(old, bytes("x"));
+    CompletableFuture<Reply> lost = group.proposeAt(old, bytes("x"));
 
     // The other two nodes elect a leader and continue. The old leader's state is now stale.
     assertThat(group.leader()).isNotEqualTo(old);

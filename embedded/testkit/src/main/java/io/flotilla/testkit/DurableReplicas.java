@@ -30,6 +30,8 @@ final class DurableReplicas extends Replicas {
       flotilla.persistence { fsync = never, disk-reserve = 0 }
       # A replica's first failure must fail the test.
       flotilla.raft.max-restarts = 0
+      # A follower behind the leader's snapshot must restore it, and not catch up from the log.
+      flotilla.raft { retain-log-size = 0, log-cache-size = 0 }
       # Messages to crashed replicas are expected.
       pekko.log-dead-letters = off
       # Pekko's limits are a few seconds, which is little on a busy machine.

@@ -1,6 +1,7 @@
 package io.flotilla.testkit;
 
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.ByteArrayOutputStream;
@@ -9,17 +10,22 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reports the exceptions of a state machine that its replica would only log. Like an embedded node, it accepts a null
- * reply, and a snapshot that closes its stream.
+ * Reports the replies of a state machine, and the exceptions that its replica would only log. Like an embedded node, it
+ * accepts a null reply, and a snapshot that closes its stream.
  */
-record ReportingMachine(StateMachine machine, Consumer<Throwable> onThrow) implements StateMachine {
+record ReportingMachine(StateMachine machine, PeerId peer, Outcomes outcomes) implements StateMachine {
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
-    return reporting(() -> Objects.requireNonNullElse(machine.apply(index, timeMillis, command), new byte[0]));
+    byte[] reply = null;
+    try {
+      reply = reporting(() -> Objects.requireNonNullElse(machine.apply(index, timeMillis, command), new byte[0]));
+      return reply;
+    } finally {
+      outcomes.onApplied(peer, index, Optional.ofNullable(reply));
+    }
   }
 
   @Override
@@ -68,7 +74,7 @@ record ReportingMachine(StateMachine machine, Consumer<Throwable> onThrow) imple
     try {
       return call.get();
     } catch (RuntimeException | Error thrown) {
-      onThrow.accept(thrown);
+      outcomes.onThrown(peer, thrown);
       throw thrown;
     }
   }

@@ -17,14 +17,12 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -51,7 +49,7 @@ public final class TestGroup {
   private final Membership membership;
   private final Replicas replicas;
   private final Set<StateMachine> adopted = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Map<PeerId, Throwable> lastThrown = new ConcurrentHashMap<>();
+  private final Outcomes outcomes = new Outcomes();
 
   private TestGroup(ActorTestKit testKit, int size, Supplier<? extends StateMachine> machines) {
     this.testKit = testKit;
@@ -64,7 +62,7 @@ public final class TestGroup {
     if (machine == null || !adopted.add(machine)) {
       throw new IllegalArgumentException("the factory must return a new state machine at each call");
     }
-    return new ReportingMachine(machine, thrown -> lastThrown.put(peer, thrown));
+    return new ReportingMachine(machine, peer, outcomes);
   }
 
   /** The configuration for {@code ActorTestKit.create}. The journal and the snapshots go into {@code folder}. */
@@ -145,7 +143,7 @@ public final class TestGroup {
 
   // Progress
 
-  /** Waits until the node has applied all entries that the leader has now. */
+  /** Waits until the node has applied all entries that the leader has now. Fails if its replies differ from another node's. */
   public void awaitCatchUp(String node) {
     PeerId peer = running(node);
     if (!replicas.reachable().contains(peer)) {
@@ -153,6 +151,7 @@ public final class TestGroup {
     }
     long lastIndex = replicas.status(known(leader())).lastIndex();
     replicas.awaitStatus(peer, status -> status.lastApplied() >= lastIndex);
+    outcomes.throwIfDiverged();
   }
 
   /** Lets the node catch up and take a snapshot. Waits until the snapshot is saved. */
@@ -160,7 +159,7 @@ public final class TestGroup {
     awaitCatchUp(node);
     PeerId peer = known(node);
     long index = replicas.status(peer).lastApplied();
-    lastThrown.remove(peer);
+    outcomes.forgetThrown(peer);
     replicas.await("a snapshot of " + node, () -> {
       requestSnapshot(peer, index);
       return Optional.of(replicas.status(peer)).filter(status -> status.snapshotIndex() >= index);
@@ -173,7 +172,7 @@ public final class TestGroup {
         Replicas.PATIENCE, testKit.scheduler()));
     switch (status) {
       case SNAPSHOTS_OFF -> throw new IllegalStateException("flotilla.raft.snapshot-after-entries = 0: snapshots are off");
-      case NO_ROOM -> throw failure(peer, "cannot save a snapshot");
+      case NO_ROOM -> throw outcomes.failure(peer, "cannot save a snapshot");
       case WORKING, DONE, NEEDS_ENTRY, NOT_RUNNING -> { }
     }
   }
@@ -204,25 +203,26 @@ public final class TestGroup {
    *
    * @return the node's reply, or {@link Reply.OutcomeUnknown} if it crashes first. Times out after a minute
    */
-  public CompletableFuture<Reply> propose(String node, byte[] command) {
+  public CompletableFuture<Reply> proposeAt(String node, byte[] command) {
     return send(running(node), proposal(command)).orTimeout(Replicas.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The leader's log keeps the array, and the test may reuse its own. */
   private static Request proposal(byte[] command) {
-    return new Request.Propose(REQUEST_ID, command.clone(), false);
+    return new Request.Propose(REQUEST_ID, Objects.requireNonNull(command, "command").clone(), false);
   }
 
   private byte[] ask(Supplier<String> node, Request request) {
     return replicas.await("an answer", () -> {
       PeerId peer = running(node.get());
       Reply reply = awaitReply(peer, send(peer, request));
+      outcomes.throwIfDiverged();
       return switch (reply) {
         case Reply.Applied applied -> Optional.of(applied.result());
         case Reply.Answered answered -> Optional.of(answered.result());
         case Reply.NotLeader _ -> Optional.empty(); // Nothing was executed, so a retry is safe.
-        case Reply.Failed _ -> throw failure(peer, "got an exception from its state machine");
-        case Reply.NotYet _ -> throw new AssertionError(peer + " got an empty answer from its state machine");
+        case Reply.Failed _ -> throw outcomes.failure(peer, "got an exception from its state machine");
+        case Reply.NotYet _ -> throw new AssertionError(peer + " got Optional.empty() from its state machine");
         case Reply.TooLarge _, Reply.Overloaded _, Reply.DisksFull _, Reply.OutcomeUnknown _, Reply.Leads _ ->
             throw new AssertionError("%s has replied %s".formatted(peer, reply));
       };
@@ -247,11 +247,6 @@ public final class TestGroup {
   private <T> T awaitReply(PeerId peer, CompletionStage<T> reply) {
     return replicas.await("a reply of " + peer, () -> reply.toCompletableFuture().thenApply(Optional::of)
         .completeOnTimeout(Optional.empty(), FAILURE_CHECK_MILLIS, TimeUnit.MILLISECONDS).join());
-  }
-
-  private AssertionError failure(PeerId peer, String problem) {
-    Throwable cause = lastThrown.get(peer);
-    return new AssertionError("%s %s: %s".formatted(peer, problem, Objects.toString(cause, "see the log")), cause);
   }
 
   private PeerId known(String node) {

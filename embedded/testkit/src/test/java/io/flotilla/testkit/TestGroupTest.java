@@ -3,7 +3,6 @@ package io.flotilla.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.machine.StateMachine;
@@ -80,8 +79,7 @@ class TestGroupTest {
 
   @BeforeAll
   static void createKit(@TempDir Path folder) {
-    testKit = ActorTestKit.create(ConfigFactory.parseString("flotilla.raft { retain-log-size = 0, log-cache-size = 0 }")
-        .withFallback(TestGroup.config(folder)));
+    testKit = ActorTestKit.create(TestGroup.config(folder));
   }
 
   @AfterAll
@@ -108,12 +106,38 @@ class TestGroupTest {
   }
 
   @Test
+  void anExceptionAtOneFollowerFailsTheTest() {
+    TestGroup group = TestGroup.start(testKit, 3, Cell::new);
+    group.crash("n3");
+    group.write(ONE);
+    group.awaitCatchUp("n1");
+    group.awaitCatchUp("n2");
+    faultyMethod = "apply";
+    group.restart("n3");
+
+    assertThatThrownBy(() -> group.awaitCatchUp("n3")).hasMessageContainingAll("not deterministic", "n3")
+        .hasRootCauseMessage("a bug in apply");
+  }
+
+  @Test
+  void aFollowerBehindTheLeadersSnapshotRestoresIt() {
+    TestGroup group = TestGroup.start(testKit, 3, Cell::new);
+    group.cut("n3");
+    group.write(ONE);
+    group.snapshot(group.leader());
+    faultyMethod = "restore";
+    group.heal();
+
+    assertThatThrownBy(() -> group.awaitCatchUp("n3")).hasMessageContainingAll("n3", "a bug in restore");
+  }
+
+  @Test
   void misuseIsRefusedWithTheRemedy() {
     assertThatThrownBy(() -> TestGroup.start(testKit, 0, Cell::new)).hasMessage("size = 0: must be from 1 to 9");
     Cell shared = new Cell();
     assertThatThrownBy(() -> TestGroup.start(testKit, 3, () -> shared)).hasMessageContaining("a new state machine");
     TestGroup group = TestGroup.start(testKit, 3, Cell::new);
-    assertThatThrownBy(() -> group.read(ONE)).hasMessageContaining("empty answer");
+    assertThatThrownBy(() -> group.read(ONE)).hasMessageContaining("Optional.empty()");
     assertThatThrownBy(() -> group.write(new byte[3 << 20])).hasMessageContaining("TooLarge");
     group.crash("n1");
     group.cut("n2");
@@ -140,7 +164,7 @@ class TestGroupTest {
     TestGroup group = TestGroup.start(testKit, 3, Cell::new);
     String leader = group.leader();
     group.cut(leader);
-    CompletableFuture<Reply> reply = group.propose(leader, ONE);
+    CompletableFuture<Reply> reply = group.proposeAt(leader, ONE);
 
     group.crash(leader);
 

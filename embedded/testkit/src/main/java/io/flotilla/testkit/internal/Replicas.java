@@ -175,7 +175,10 @@ public abstract class Replicas {
 
   private <T> T poll(String what, Supplier<Optional<T>> attempt) {
     long startNanos = System.nanoTime();
-    while (System.nanoTime() - startNanos < PATIENCE.toNanos() && !Thread.currentThread().isInterrupted()) {
+    while (System.nanoTime() - startNanos < PATIENCE.toNanos()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new AssertionError("interrupted while waiting for " + what);
+      }
       if (testKit.system().whenTerminated().isCompleted()) {
         throw new IllegalStateException("the ActorTestKit has been shut down");
       }
