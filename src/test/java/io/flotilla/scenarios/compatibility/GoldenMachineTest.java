@@ -1,6 +1,7 @@
 package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.stock.Stock;
 import com.typesafe.config.ConfigFactory;
@@ -27,6 +28,7 @@ class GoldenMachineTest {
   private static final SessionStamp IN_LOG = new SessionStamp(new UUID(0, 2), 0);
   /** Enough commands for several snapshots. */
   private static final int FILLERS = 200;
+  private static final int VERSIONS_LEVEL = 5;
 
   static IntStream levels() {
     return Levels.released().filter(level -> level > 1);
@@ -35,7 +37,7 @@ class GoldenMachineTest {
   @ParameterizedTest
   @MethodSource("levels")
   void theMachineHasItsStateAndAppliesNoCommandTwice(int level, @TempDir Path folder) throws Exception {
-    try (FlotillaNode node = start(Zips.unpack(Levels.file(level, FILE), folder), 0)) {
+    try (FlotillaNode node = start(Zips.unpack(Levels.file(level, FILE), folder), level, 0)) {
       assertThat(change(node, 50, IN_SNAPSHOT)).isEqualTo(50);
       assertThat(change(node, -8, IN_LOG)).isEqualTo(42);
       assertThat(change(node, 1, new SessionStamp(UUID.randomUUID(), 0))).isEqualTo(43);
@@ -43,13 +45,18 @@ class GoldenMachineTest {
   }
 
   static void record(int level, Path folder) throws Exception {
-    try (FlotillaNode node = start(folder, 10)) {
+    try (FlotillaNode node = start(folder, level, 10)) {
+      node.group("stock").withTimeout(Await.LIMIT).awaitVersion(Stock.VERSION).join();
+      assertThatThrownBy(node.group("stock").propose(Stock.change(-1))::join).hasMessageContaining("only 0 items");
       change(node, 50, IN_SNAPSHOT);
       for (int i = 0; i < FILLERS; i++) {
         node.group("stock").propose(Stock.change(0)).join();
       }
     }
-    try (FlotillaNode node = start(folder, 0)) {
+    try (FlotillaNode node = start(folder, level, 0)) {
+      // Only a replica that has read its version from the snapshot applies this.
+      node.group("stock").withTimeout(Await.LIMIT).withMinVersion(Stock.VERSION).propose(Stock.clear()).join();
+      node.group("stock").propose(Stock.change(50)).join();
       change(node, -8, IN_LOG);
     }
     Zips.pack(folder, Levels.file(level, FILE));
@@ -59,12 +66,13 @@ class GoldenMachineTest {
     return Stock.itemsIn(node.group("stock").withTimeout(Await.LIMIT).propose(Stock.change(items), stamp).join());
   }
 
-  private static FlotillaNode start(Path folder, int snapshotAfterEntries) throws Exception {
+  private static FlotillaNode start(Path folder, int level, int snapshotAfterEntries) throws Exception {
+    int version = level < VERSIONS_LEVEL ? 1 : Stock.VERSION;
     return FlotillaNode.builder(ConfigFactory.parseString("""
         flotilla {
           remoting.port = %d
           persistence { directory = "%s", disk-reserve = 0 }
           raft { max-state-size = 64 MiB, snapshot-after-entries = %d, retain-log-size = 0 }
-        }""".formatted(LocalCluster.freePorts(1), folder, snapshotAfterEntries))).machine("stock", Stock::new).start();
+        }""".formatted(LocalCluster.freePorts(1), folder, snapshotAfterEntries))).machine("stock", version, Stock::new).start();
   }
 }

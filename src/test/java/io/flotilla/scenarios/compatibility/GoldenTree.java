@@ -23,6 +23,7 @@ import org.apache.zookeeper.server.auth.DigestLoginModule;
 final class GoldenTree implements AutoCloseable {
   /** The group's time stands still while the folder is closed, so nothing expires in a test. */
   private static final int DAY_MILLIS = 86_400_000;
+  private static final int PIPELINED_WRITES = 20;
 
   private final Configuration formerLogins = Configuration.getConfiguration();
   private final List<ZooKeeper> clients = new ArrayList<>();
@@ -52,11 +53,21 @@ final class GoldenTree implements AutoCloseable {
     client.setACL(root + "/ttl", Ids.CREATOR_ALL_ACL, 0);
     client.multi(List.of(Op.check(root, 0), Op.setData(root, data, 0),
         Op.create("/imported/item-", data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL)));
+    writeAndReadInOneCommand(client, root);
 
     ZooKeeper leaving = connect(node);
     leaving.create(root + "/container/gone", data, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     leaving.close();
     return client;
+  }
+
+  /** The requests that queue up behind the first write share a command. */
+  private static void writeAndReadInOneCommand(ZooKeeper client, String root) throws Exception {
+    for (int i = 0; i < PIPELINED_WRITES; i++) {
+      client.setData(root, root.getBytes(UTF_8), -1, (_, _, _, _) -> {}, null);
+      client.exists(root, false, (_, _, _, _) -> {}, null);
+    }
+    client.exists(root, false);
   }
 
   private ZooKeeper connect(SingleNode node) throws IOException {
