@@ -2,6 +2,9 @@
 //
 // A screen is a function of { parameters, session, refresh, signal }. It returns a function that reads the data and
 // returns the content. The signal ends when the user leaves the screen.
+//
+// The modules need no build step. Charts use uPlot (MIT licence), from its WebJar. ConsoleTest, ServicesConsoleTest and
+// TableToolsTest drive the screens in Chromium, also at a width of 375 pixels. docs/screenshots makes the manual's images.
 
 import { access } from './access.js';
 import { get, send } from './api.js';

@@ -10,9 +10,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Records the files of a level at its release, from the jars of this checkout. No build runs it by itself: {@code mvn
- * verify -Dtest=Recorder -Dlevel=N -Dexchanges=FILE}. FILE has the requests and commands that the level adds.
- * Those of former levels are replayed from their own files.
+ * Records the files of a level at its release, from the jars of this checkout. No build runs it by itself. To release level N:
+ *
+ * <ol>
+ * <li>Add what the level can store to {@code golden-script}, both before and after the restart, with questions about it.
+ * <li>Write the requests and commands that the level adds into a FILE like {@code exchanges.jsonl}, without answers.
+ *     Those of former levels are replayed from their own files.
+ * <li>Run {@code mvn verify -Dtest=Recorder -Dlevel=N -Dexchanges=FILE}, and read the recorded answers.
+ * <li>Raise {@code Levels.OPEN}, and add the digests to {@code ReleasedFilesTest}.
+ * <li>In a later commit, add the released one to {@code Release}. Only then do tests run its own jars.
+ * <li>Before anything new is stored or sent, raise {@code Level.HIGHEST} and the version. A feature names its own level,
+ *     never {@code Level.HIGHEST}.
+ * </ol>
  */
 class Recorder {
   @Test

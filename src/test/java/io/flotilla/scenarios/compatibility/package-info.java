@@ -10,5 +10,20 @@
  * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of a release.
  * <li>{@code Recorder} creates the files of a level once, and {@code ReleasedFilesTest} keeps them unchanged.
  * </ul>
+ *
+ * <p>Each line of a ledger begins with the level that introduced it, and may be deleted until that level is released.
+ * {@code formats.txt} has each encoded record, case, enum constant and Kryo id, the hand-written formats, and the effects
+ * of a sample log. {@code commands.txt} has each route, command, option and default. To add a class to {@code api.txt},
+ * name it in {@code OfferedClasses}, or import it in an example. Unlike japicmp's comparison of jars, a list also works in
+ * a source archive, and a review shows each new promise as a line.
+ *
+ * <p>A level's {@code data.zip} is the folder of a node that was killed during a job, a move and a transaction. It has the
+ * data of each service, in snapshots and in the logs after them. That node's backups must still verify and restore.
+ *
+ * <p>{@code mvn test} checks the ledgers and the settings, and {@code mvn verify} the folders and backups. The area
+ * {@code release} replays the exchanges and examples, upgrades a running cluster of each release, and builds a project that
+ * was written for the bill of materials of 1.0.0. It builds each released commit once, into
+ * {@code ~/.cache/flotilla/releases} (or below {@code $XDG_CACHE_HOME}), which you can delete at any time. Without the git
+ * history, those tests are skipped. {@code -Dflotilla.release.N=DIR} names a checkout of level N that is already built.
  */
 package io.flotilla.scenarios.compatibility;

@@ -6,5 +6,14 @@
  *
  * <p>The script starts this program in its own namespaces of processes, mounts and network. The kernel removes everything in them when the
  * program ends. So no code here undoes a mount or a link for the sake of cleaning up.
+ *
+ * <p>{@code benchmarks/soak 3 SEED --mutant FILE} fails with these mutants. The first is in {@code benchmarks/soak-harness/mutants},
+ * and the others are the simulation's.
+ *
+ * <ul>
+ * <li>{@code journal-not-synced}, seed 1: after the power cut of all hosts, acknowledged writes are gone.
+ * <li>{@code files-confirm-before-sync}, seed 2: after that power cut, objects stay unreadable.
+ * <li>{@code read-without-quorum}, seed 8: a leader that is cut off returns old values.
+ * </ul>
  */
 package io.flotilla.soak;

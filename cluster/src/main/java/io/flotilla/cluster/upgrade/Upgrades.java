@@ -27,7 +27,16 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The steps that raise a cluster's level. They keep no state, so any node can repeat them at any time. Thread-safe. */
+/**
+ * The steps that raise a cluster's level. They keep no state, so any node can repeat them at any time. Thread-safe.
+ *
+ * <ol>
+ * <li>Each node reports its highest level.
+ * <li>Each node raises the format of its folder, which an older program then refuses.
+ * <li>{@code meta} raises its level, unless the registry has changed since step 1. From then on, no older node can join.
+ * <li>The other groups are raised.
+ * </ol>
+ */
 public final class Upgrades implements UpgradeAdmin {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
   /** The steps start again if the registry changes meanwhile, as it does while replicas or shards move. */

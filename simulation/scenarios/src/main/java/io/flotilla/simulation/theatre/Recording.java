@@ -33,7 +33,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** The records of one run. Each is a map that becomes one line of JSON; {@code docs/console.md} describes them. */
+/**
+ * The records of one run. Each is a map that becomes one line of JSON. All but the first have {@code step} and
+ * {@code nanos}. The other fields depend on the {@code type}:
+ *
+ * <ul>
+ * <li>{@code run}: {@code scenario}, {@code seed} and {@code nodes}.
+ * <li>{@code send}, {@code arrive}, {@code lose}: a message with its {@code id}.
+ * <li>{@code replica}: role, term and indexes after a change. {@code log} has the entries starting at index {@code from}.
+ *     If {@code continues} is true, earlier entries are kept.
+ * <li>{@code timer}: an election timer restarts, and fires between {@code minNanos} and {@code maxNanos}.
+ * <li>{@code followers}: a leader's {@code nextIndex} and {@code matchIndex} per follower.
+ * <li>{@code fault}, {@code client}: a scenario action, or a completed client call.
+ * <li>{@code cue}: a {@code description} of what to watch from this step on.
+ * <li>{@code end}: the run's {@code hash} and {@code outcome}: {@code held}, {@code law}, {@code limit}, or {@code script}
+ *     if the scenario's own assertion failed.
+ * </ul>
+ *
+ * <p>{@code send}, {@code fault}, {@code client} and log entries have a {@code text}, as in the terminal trace, and a
+ * plain-English {@code description}.
+ */
 public final class Recording implements Observer {
   private static final int MAX_RECORDS = 300_000;
   /** Ends a scenario that waits forever for nodes which the user has crashed. */
