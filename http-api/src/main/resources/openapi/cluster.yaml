@@ -257,7 +257,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The cluster needs this group, or a node still uses it.
+          description: The group is `meta` or the last key-value group, or a node still uses it.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/groups/{group}/leader:
@@ -349,7 +349,7 @@ paths:
       operationId: changeMembers
       tags: [groups]
       summary: Choose the members of a group
-      description: This pins the group, and replaces a change that is in progress.
+      description: This pins the group, and replaces a change that is in progress. To cancel one, request the previous members.
       security: [token: [operate]]
       parameters:
         - $ref: '#/components/parameters/RegistryAsOf'
@@ -454,7 +454,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The node still has replicas.
+          description: The node still has replicas or chunks, or the file store is unavailable.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/nodes/{node}/drain:
@@ -535,7 +535,7 @@ paths:
     post:
       operationId: repairNode
       tags: [nodes]
-      summary: Replace the replicas that a node has lost
+      summary: Replace a node's lost and quarantined replicas
       security: [token: [operate]]
       parameters:
         - $ref: '#/components/parameters/RegistryAsOf'
@@ -904,7 +904,7 @@ components:
           anyOf: [$ref: '#/components/schemas/Disk', type: 'null']
         expendable: {type: boolean, description: Whether `neededBy` is empty.}
         neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
-        reachable: {type: boolean}
+        reachable: {type: boolean, description: The verdict of the failure detector.}
         chunks:
           type: [integer, 'null']
           format: int64

@@ -241,6 +241,7 @@ paths:
       operationId: deleteObject
       tags: [files]
       summary: Delete an object
+      description: An identical re-upload can have the same ETag, so a delayed request can delete it.
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
@@ -325,6 +326,7 @@ paths:
       operationId: putUploadPart
       tags: [files]
       summary: Store a part of an upload
+      description: Each part has 5 MiB. The last one may be smaller.
       security: [token: [write]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
@@ -449,7 +451,7 @@ components:
       properties:
         id: {type: string}
         state: {type: string, description: 'One of active, paused, draining and lost.'}
-        incarnation: {type: string, description: It changes with each start of the node.}
+        incarnation: {type: string, description: It changes with each start of the node. A restart abandons a check.}
         chunks: {type: integer, format: int64, description: The chunks in whose chain the node is.}
         liveBytes: {type: integer, format: int64}
         capacityBytes: {type: integer, format: int64, description: The size of its disk.}

@@ -226,7 +226,11 @@ components:
     SplitRequest:
       type: object
       properties:
-        at: {type: string, description: The first key of the new shard. The default is in the middle.}
+        at:
+          type: string
+          description: |
+            The first key of the new shard. The default is in the middle.
+            The response is 400 if it is outside the shard, or between keys with the same tag.
     MergeRequest:
       type: object
       properties:
