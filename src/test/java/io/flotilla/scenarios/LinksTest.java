@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.bench.SlowLink;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -31,7 +30,7 @@ class LinksTest {
   private Path folder;
   private final int firstPort = LocalCluster.freePorts(NODES * PORTS_OF_NODE);
   private final List<NodeProcess> nodes = new ArrayList<>();
-  private final List<SlowLink> proxies = new ArrayList<>();
+  private final List<LinkProxy> proxies = new ArrayList<>();
   private final AtomicLong acknowledged = new AtomicLong();
   private volatile boolean isDone;
 
@@ -39,7 +38,7 @@ class LinksTest {
   void stop() throws IOException {
     isDone = true;
     nodes.forEach(NodeProcess::close);
-    for (SlowLink proxy : proxies) {
+    for (LinkProxy proxy : proxies) {
       proxy.close();
     }
   }
@@ -52,14 +51,14 @@ class LinksTest {
     assertThat(nodes.getFirst().send("GET", "/metrics", "").body()).containsPattern("flotilla_node_link_missing\\S+ 1.0");
 
     for (int i = 0; i < NODES; i++) {
-      proxies.add(new SlowLink(linkPortOf(i), linkPortOf(i) + 1, Long.MAX_VALUE));
+      proxies.add(new LinkProxy(linkPortOf(i), linkPortOf(i) + 1));
     }
     awaitStatusAndWrites("The nodes talk over links.");
     long carriedBytes = carriedBytes();
     Await.until("the links carry the writes", () -> carriedBytes() > carriedBytes + 10_000);
     Await.until("a follower has answered a write", this::hasFollowerAnswered);
 
-    proxies.forEach(SlowLink::silence);
+    proxies.forEach(LinkProxy::silence);
     awaitStatusAndWrites(OVER_REMOTING);
 
     isDone = true;
@@ -91,7 +90,7 @@ class LinksTest {
   }
 
   private long carriedBytes() {
-    return proxies.stream().mapToLong(SlowLink::carriedBytes).sum();
+    return proxies.stream().mapToLong(LinkProxy::carriedBytes).sum();
   }
 
   private void writeUntilDone() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs ESLint, Pyflakes and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
- * {@code .ci/eslint.config.mjs} has the rules for JavaScript. The files in {@code .ci/not-linted} are older than the checks.
+ * {@code .ci/eslint.config.mjs} has the rules for JavaScript.
  */
 @Tag("verify")
 class LintTest {
@@ -47,9 +47,7 @@ class LintTest {
     boolean isInstalled = Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     assumeTrue(isInstalled || System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains(program), "needs " + program);
-    List<String> exempt = Files.readAllLines(HOME.resolve(".ci/not-linted"));
-    List<String> files = sourcesIn(HOME).filter(isChecked).map(file -> HOME.relativize(file).toString())
-        .filter(file -> !exempt.contains(file)).toList();
+    List<String> files = sourcesIn(HOME).filter(isChecked).map(file -> HOME.relativize(file).toString()).toList();
     assertThat(files).isNotEmpty();
 
     Process process = new ProcessBuilder(Stream.concat(linter.stream(), files.stream()).toList())

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.flotilla.bench.SlowLink;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
@@ -79,7 +78,7 @@ class NetworksTest {
   void connectionsThatHaveGoneSilentAreReplaced() throws IOException {
     try (NodeProcess n1 = new NodeProcess(folder, "n1", port);
         NodeProcess n2 = new NodeProcess(folder, "n2", port + 2);
-        SlowLink link = new SlowLink(port + 3, port + 4, Long.MAX_VALUE)) {
+        LinkProxy link = new LinkProxy(port + 3, port + 4)) {
       String config = NodeProcess.listed("initial-nodes", List.of(n1, n2)) + "flotilla.remoting.silence-timeout = 5 s\n"
           + "flotilla.links.enabled = off\n";
       n1.start("n1", config);

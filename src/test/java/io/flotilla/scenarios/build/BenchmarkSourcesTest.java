@@ -23,32 +23,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("tools")
 class BenchmarkSourcesTest {
-  private static final Path BENCHMARKS = Path.of("benchmarks").toAbsolutePath();
-  private static final Map<String, String> PROFILES = Map.of("stores", "jetcd,zookeeper,jraft", "mapreduce-peers", "contracts");
-  /** The scripts run these programs with the libraries of another folder too. */
-  private static final Map<String, String> BORROWED = Map.of("ycsb-bindings", "stores");
+  private static final Path HELPERS = Path.of("benchmarks/lib").toAbsolutePath();
+  private static final Map<String, String> PROFILES = Map.of("spark", "contracts");
 
   @TempDir
   private Path scratch;
 
-  static Stream<String> folders() throws IOException {
-    List<Path> built = Modules.targets();
-    return Stream.of(BENCHMARKS.toFile().list()).filter(name -> Files.exists(BENCHMARKS.resolve(name).resolve("pom.xml")))
-        .filter(name -> !built.contains(Path.of("benchmarks", name, "target"))).sorted();
+  static Stream<String> folders() {
+    return Stream.of(HELPERS.toFile().list()).filter(name -> Files.exists(HELPERS.resolve(name).resolve("pom.xml"))).sorted();
   }
 
   @ParameterizedTest
   @MethodSource("folders")
   void theyCompile(String folder) throws IOException, InterruptedException {
     List<String> classPath = new ArrayList<>(List.of(librariesOf(folder)));
-    if (BORROWED.containsKey(folder)) {
-      classPath.add(librariesOf(BORROWED.get(folder)));
-    }
     // The scripts use this folder, which has neither the commands nor the simulation.
     Modules.filesBelow(Path.of("cli/target/lib"), ".jar").forEach(jar -> classPath.add(jar.toString()));
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", scratch.resolve("classes").toString(),
         "-cp", String.join(File.pathSeparator, classPath)));
-    Modules.filesBelow(BENCHMARKS.resolve(folder), ".java").forEach(source -> arguments.add(source.toString()));
+    Modules.filesBelow(HELPERS.resolve(folder), ".java").forEach(source -> arguments.add(source.toString()));
 
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
@@ -64,7 +57,7 @@ class BenchmarkSourcesTest {
     if (PROFILES.containsKey(folder)) {
       arguments.add("-P" + PROFILES.get(folder));
     }
-    Maven.run(BENCHMARKS.resolve(folder), Maven.localRepository(), scratch.resolve(folder + ".log"), arguments.toArray(String[]::new));
+    Maven.run(HELPERS.resolve(folder), Maven.localRepository(), scratch.resolve(folder + ".log"), arguments.toArray(String[]::new));
     return Files.readString(list);
   }
 }

@@ -1,2 +1,2 @@
-/** Real nodes whose records are on disk. {@code benchmarks/disk} does the same with gigabytes and a hundred kills. */
+/** Real nodes whose records are on disk. */
 package io.flotilla.scenarios.disk;

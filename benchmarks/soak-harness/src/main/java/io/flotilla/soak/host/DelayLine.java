@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
 
-/** Runs {@code benchmarks/delay-line.c}. It delays the packets that the bridge's address forwards, so the clients have no delay. */
+/** Runs {@code benchmarks/lib/delay-line.c}. It delays the packets that the bridge's address forwards, so the clients have no delay. */
 final class DelayLine {
   private static final String DEVICE = "delay0";
   private static final int ROUTING_TABLE = 1;

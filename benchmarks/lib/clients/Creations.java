@@ -1,0 +1,55 @@
+import module java.base;
+import module java.net.http;
+
+/**
+ * Creates ConfigMaps of 1 KB in two Kubernetes, and prints each system's rate in each round. Arguments: the servers' certificate, a token,
+ * the URLs of the API servers on Flotilla and on etcd, the rounds, and the seconds of the warm-up and of a round.
+ */
+final class Creations {
+  private static final int OUTSTANDING = 32;
+  private static final List<String> SYSTEMS = List.of("flotilla", "etcd");
+  private static final String MAP =
+      "{\"metadata\":{\"name\":\"map-%d\"},\"data\":{\"text\":\"" + "x".repeat(1_000) + "\"}}";
+  private static final AtomicLong NAMES = new AtomicLong();
+
+  static void main(String[] args) throws Exception {
+    Map<String, String> urls = Map.of("flotilla", args[2], "etcd", args[3]);
+    Duration warmUp = Duration.ofSeconds(Long.parseLong(args[5]));
+    Duration duration = Duration.ofSeconds(Long.parseLong(args[6]));
+    try (HttpClient http = HttpClient.newBuilder().sslContext(trusting(Path.of(args[0]))).build()) {
+      for (String system : SYSTEMS) {
+        Outstanding.rate(OUTSTANDING, warmUp, () -> create(http, urls.get(system), args[1]));
+      }
+      for (int round = 0; round < Integer.parseInt(args[4]); round++) {
+        for (String system : round % 2 == 0 ? SYSTEMS : SYSTEMS.reversed()) {
+          double rate = Outstanding.rate(OUTSTANDING, duration, () -> create(http, urls.get(system), args[1]));
+          System.out.printf(Locale.ROOT, "%s %.1f%n", system, rate);
+        }
+      }
+    }
+  }
+
+  private static CompletionStage<?> create(HttpClient http, String url, String token) {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/api/v1/namespaces/default/configmaps"))
+        .headers("Authorization", "Bearer " + token, "Content-Type", "application/json")
+        .POST(HttpRequest.BodyPublishers.ofString(MAP.formatted(NAMES.incrementAndGet()))).build();
+    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenAccept(response -> {
+      if (response.statusCode() != 201) {
+        throw new IllegalStateException(response.body());
+      }
+    });
+  }
+
+  private static SSLContext trusting(Path certificate) throws Exception {
+    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+    trusted.load(null, null);
+    try (InputStream input = Files.newInputStream(certificate)) {
+      trusted.setCertificateEntry("server", CertificateFactory.getInstance("X.509").generateCertificate(input));
+    }
+    TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    managers.init(trusted);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, managers.getTrustManagers(), null);
+    return context;
+  }
+}
