@@ -13,6 +13,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -25,9 +26,9 @@ import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.work.Pause;
 import java.io.FileWriter;
 import java.nio.file.Files;
-import java.time.Duration;
 
 /** Checks that dependencies between modules go in one direction, and that the pure packages depend on no actors, clocks or I/O. */
 @AnalyzeClasses(packages = "io.flotilla", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -166,9 +167,17 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().belongToAnyOf(FileWriter.class)
       .because("DurableFiles syncs a file and its folder");
 
-  /** The only exceptions are main threads. A node's pauses before it restarts the actor system, and a trial run's waits for its nodes. */
+  /**
+   * Actors, state machines and ports share a few threads with Raft's heartbeats. So a sleep there could start an election.
+   * The listed code runs on its caller's thread in a command or an application, or on a thread of its own.
+   */
   @ArchTest
-  static final ArchRule NO_THREAD_SLEEPS = noClasses().that().haveNameNotMatching("io.flotilla.node.(NodeRun|TrialLoad)")
-      .should().callMethod(Thread.class, "sleep", long.class)
-      .orShould().callMethod(Thread.class, "sleep", Duration.class);
+  static final ArchRule CODE_ON_SHARED_THREADS_NEVER_SLEEPS = noClasses().that()
+      .resideOutsideOfPackages("io.flotilla.cli..", "io.flotilla.bench..", "io.flotilla.backup.repository",
+          "io.flotilla.client", "io.flotilla.junit", "io.flotilla.testkit..", "io.flotilla.simulation.scenario.files")
+      .and().resideOutsideOfPackage("io.flotilla.files.[node|process|round|stream]") // decision 0106
+      .and().haveNameNotMatching(".*\\.(NodeRun|TrialLoad|FileService|Callbacks|OpenCalls|StoreCalls|SegmentServer"
+          + "|CompactionPass)(\\$.*)?")
+      .should().accessTargetWhere(JavaAccess.Predicates.target(nameMatching("sleep|parkNanos|parkUntil")))
+      .orShould().dependOnClassesThat().belongToAnyOf(Pause.class);
 }
