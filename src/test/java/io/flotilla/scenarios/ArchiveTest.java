@@ -10,6 +10,7 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.Installation;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.Program;
+import io.flotilla.scenarios.manual.Links;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.flotilla.scenarios;
 
+import static io.flotilla.scenarios.build.Checkout.HOME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.flotilla.scenarios.build.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,9 +24,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("verify")
 class LintTest {
-  private static final Path HOME = Path.of(System.getProperty("flotilla.home", "")).toAbsolutePath();
-  private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", ".git", ".flotilla");
-
   @Test
   void javaScriptPassesEslint() throws Exception {
     lint(List.of("eslint", "--max-warnings", "0", "--config", ".ci/eslint.config.mjs"), file -> file.toString().matches(".*\\.m?js"));
@@ -47,18 +44,13 @@ class LintTest {
     boolean isInstalled = Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     assumeTrue(isInstalled || System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains(program), "needs " + program);
-    List<String> files = sourcesIn(HOME).filter(isChecked).map(file -> HOME.relativize(file).toString()).toList();
+    List<String> files = Checkout.files().stream().filter(isChecked).map(file -> HOME.relativize(file).toString()).toList();
     assertThat(files).isNotEmpty();
 
     Process process = new ProcessBuilder(Stream.concat(linter.stream(), files.stream()).toList())
         .directory(HOME.toFile()).redirectErrorStream(true).start();
     String findings = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(findings.replace("%", "%%")).isZero();
-  }
-
-  private static Stream<Path> sourcesIn(Path folder) {
-    return Stream.of(folder.toFile().listFiles()).filter(file -> !NOT_SOURCES.contains(file.getName())).map(File::toPath)
-        .flatMap(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? sourcesIn(file) : Stream.of(file).filter(Files::isRegularFile));
   }
 
   private static boolean hasShebangOfShell(Path file) {

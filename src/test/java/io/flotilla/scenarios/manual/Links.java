@@ -1,4 +1,4 @@
-package io.flotilla.scenarios;
+package io.flotilla.scenarios.manual;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,21 +11,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the links between Markdown files. Links to other hosts are not followed. */
-final class Links {
+public final class Links {
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
 
   private Links() {}
 
   /** The links in this folder and below it whose file or heading does not exist. */
-  static List<String> brokenIn(Path folder) throws IOException {
-    List<String> broken = new ArrayList<>();
+  public static List<String> brokenIn(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
-        for (MatchResult link : LINK.matcher(textOf(page)).results().toList()) {
-          if (!works(page, link)) {
-            broken.add(folder.relativize(page) + ": " + link.group());
-          }
+      return brokenIn(folder, files.toList());
+    }
+  }
+
+  /** The same for only these files of the folder. */
+  static List<String> brokenIn(Path folder, List<Path> files) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : files.stream().filter(file -> file.toString().endsWith(".md")).toList()) {
+      for (MatchResult link : LINK.matcher(withoutCodeBlocks(Files.readString(page))).results().toList()) {
+        if (!works(page, link)) {
+          broken.add(folder.relativize(page) + ": " + link.group());
         }
       }
     }
@@ -38,12 +43,11 @@ final class Links {
   }
 
   private static List<String> anchorsOf(Path page) throws IOException {
-    return HEADING.matcher(textOf(page)).results()
+    return HEADING.matcher(withoutCodeBlocks(Files.readString(page))).results()
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')).toList();
   }
 
-  /** Without the blocks of code. */
-  private static String textOf(Path page) throws IOException {
-    return Files.readString(page).replaceAll("(?s)```.*?```", "");
+  static String withoutCodeBlocks(String page) {
+    return page.replaceAll("(?s)```.*?```", "");
   }
 }
