@@ -82,6 +82,16 @@ class CommandLineTest {
   }
 
   @Test
+  void anUnknownLogLevelIsWrongUsageAndIsNotSent() {
+    assertThat(flotilla.run("log-level", "set", "loud", "--endpoint", url())).isEqualTo(2);
+    assertThat(flotilla.err()).contains("'loud'", "Usage:");
+    assertThat(requests).isEmpty();
+
+    assertThat(flotilla.run("log-level", "set", "warn", "--endpoint", url())).isZero();
+    assertThat(requests).singleElement().asString().contains("PUT /v1/log-levels/all", "\"level\":\"warn\"");
+  }
+
+  @Test
   void aConditionIsSentAsAParameter() {
     assertThat(flotilla.run("kv", "cas", "k", "v", "--if-version", "2", "--endpoint", url())).isZero();
     assertThat(requests).containsExactly("PUT /v1/kv/k?version=2 v session");

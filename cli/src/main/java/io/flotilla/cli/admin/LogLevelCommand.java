@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "log-level", preprocessor = AdminRequests.ShowByDefault.class,
     description = "Shows and temporarily changes the log levels of running nodes.")
 public final class LogLevelCommand {
+  enum Level { DEBUG, INFO, WARN, ERROR }
+
   @Command(name = "list", description = "Shows the configured level and the changes on the node of each endpoint.")
   void list(@Mixin AdminRequests cluster) throws IOException {
     cluster.sendToEach(Request.get(path("log-levels")), LogLevelCommand::describe);
@@ -24,12 +27,13 @@ public final class LogLevelCommand {
 
   @Command(name = "set", description = "Changes a level on the node of each endpoint, for a limited time.")
   void set(@Mixin AdminRequests cluster,
-      @Parameters(paramLabel = "LEVEL", description = "debug, info, warn or error") String level,
+      @Parameters(paramLabel = "LEVEL", description = "debug, info, warn or error") Level level,
       @Option(names = "--logger", paramLabel = "NAME", defaultValue = "all",
           description = "a name from the log, or a package (default: ${DEFAULT-VALUE})") String logger,
       @Option(names = "--for", paramLabel = "TIME", defaultValue = "10m",
           description = "how long, at most 1d (default: ${DEFAULT-VALUE})") String time) throws IOException {
-    cluster.sendToEach(Request.json("PUT", path("log-levels", logger), Map.of("level", level, "for", time)),
+    String name = level.name().toLowerCase(Locale.ROOT);
+    cluster.sendToEach(Request.json("PUT", path("log-levels", logger), Map.of("level", name, "for", time)),
         LogLevelCommand::describe);
   }
 
