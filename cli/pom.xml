@@ -47,6 +47,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
                 <root>${project.basedir}/../src/test/shared/commands</root>
+                <root>${project.basedir}/../src/test/shared/backups</root>
               </compileSourceRoots>
             </configuration>
           </execution>

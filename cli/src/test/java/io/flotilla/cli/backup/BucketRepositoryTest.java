@@ -15,6 +15,7 @@ import io.flotilla.backup.repository.SliceIndex;
 import io.flotilla.backup.repository.SliceReader;
 import io.flotilla.backup.repository.Sweep;
 import io.flotilla.backup.restore.PieceUpload;
+import io.flotilla.backup.testing.FakeFileNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.files.CaOption;
 import io.flotilla.cli.files.MockStore;
@@ -65,7 +66,6 @@ class BucketRepositoryTest {
   void stop() throws IOException {
     repository.close();
     store.close();
-    node.close();
   }
 
   /** {@code OtherStoresTest} has the habits that only files of several parts meet. */

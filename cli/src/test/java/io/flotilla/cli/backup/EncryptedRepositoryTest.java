@@ -11,6 +11,8 @@ import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
+import io.flotilla.backup.testing.FakeFileNode;
+import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.cli.CapturedCommandLine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,7 +72,6 @@ class EncryptedRepositoryTest {
 
   @AfterEach
   void stop() {
-    node.close();
     target.stop(0);
   }
 

@@ -9,6 +9,8 @@ import io.flotilla.backup.PartRecord;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.testing.FakeFileNode;
+import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.cli.CapturedCommandLine;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.rules.BucketSetting;
@@ -61,7 +63,6 @@ class RepositoryRestoreTest {
 
   @AfterEach
   void stop() {
-    source.close();
     target.stop(0);
   }
 

@@ -1,4 +1,4 @@
-package io.flotilla.cli.backup;
+package io.flotilla.backup.testing;
 
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.LocalFile;
@@ -11,17 +11,17 @@ import java.util.Collection;
 import java.util.List;
 
 /** A folder that calls a test before each change, and after it has stored a file. It only reports what it should sync. */
-record HookedStorage(FolderStorage real, Hook before, Hook afterStore, Hook onSync) implements Storage {
+public record HookedStorage(FolderStorage real, Hook before, Hook afterStore, Hook onSync) implements Storage {
   /** Gets the name of the file. */
-  interface Hook {
+  public interface Hook {
     void run(String name) throws IOException, InterruptedException;
   }
 
-  HookedStorage(FolderStorage real, Hook before) {
+  public HookedStorage(FolderStorage real, Hook before) {
     this(real, before, _ -> { });
   }
 
-  HookedStorage(FolderStorage real, Hook before, Hook afterStore) {
+  public HookedStorage(FolderStorage real, Hook before, Hook afterStore) {
     this(real, before, afterStore, _ -> { });
   }
 

@@ -1,57 +1,46 @@
-package io.flotilla.cli.backup;
+package io.flotilla.backup.repository;
 
+import static io.flotilla.backup.testing.Damage.faultsIn;
+import static io.flotilla.backup.testing.Damage.flip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.flotilla.backup.repository.FolderStorage;
-import io.flotilla.backup.repository.Manifest;
-import io.flotilla.backup.repository.Pruning;
-import io.flotilla.backup.repository.Repository;
-import io.flotilla.backup.repository.Retention;
-import io.flotilla.backup.repository.Storage;
-import io.flotilla.cli.CapturedCommandLine;
+import io.flotilla.backup.age.AgeKey;
+import io.flotilla.backup.testing.FakeFileNode;
+import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.work.CommandContext;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups in a folder: what they share, what damage costs, and commands that die or run side by side. */
 class RepositoryTest {
   private static final CommandContext QUIET = _ -> { };
-  private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
 
-  private final CapturedCommandLine cli = new CapturedCommandLine();
-  private FakeFileNode node;
+  private final FakeFileNode node = new FakeFileNode();
   private Storage storage;
 
   @TempDir
   private Path folder;
 
   @BeforeEach
-  void start() throws IOException {
-    node = new FakeFileNode();
+  void start() {
     node.write(0, 30);
     storage = with(_ -> { });
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   @Test
@@ -234,39 +223,29 @@ class RepositoryTest {
   }
 
   @Test
-  void verifyNamesABadPackWithTheObjectsThatItCosts() throws Exception {
+  void theNextBackupDoesNotUseAMissingPack() throws Exception {
     node.backUp(storage);
-    flip(packs().get(0), 3 * FakeFileNode.OBJECT_BYTES + 5);
-    assertThat(verify("--quick")).isZero();
     Files.delete(packs().get(2));
-
-    assertThat(verify()).isEqualTo(1);
-    assertThat(cli.out()).contains("s3://b/o003 with packs/", "s3://b/o020 ", "s3://b/o029 ", "000000.pack is damaged",
-        "000002.pack is missing", "That costs 11 objects").doesNotContain("o002", "o004", "o019");
-    assertThat(copiedByBackup()).as("the next backup does not use a missing pack").isEqualTo(10);
+    assertThat(copiedByBackup()).isEqualTo(10);
   }
 
-  @Test
-  void verifyNoticesAPackThatIsACopyOfAnother() throws Exception {
-    node.backUp(storage);
-    Files.copy(packs().get(0), packs().get(1), StandardCopyOption.REPLACE_EXISTING);
-    assertThat(verify()).isEqualTo(1);
-    assertThat(cli.out()).contains("000001.pack is damaged", "That costs 10 objects");
-  }
-
-  @Test
-  void verifyNoticesAFlippedBitInAnyFile() throws Exception {
-    node.backUp(storage);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFlippedBitInAnyFileIsNoticed(boolean isEncrypted) throws Exception {
+    AgeKey key = AgeKey.parse(AgeKey.newKeyFile());
+    // Each check opens the storage again, as a command does. An encrypted one remembers the headers that it has read.
+    Supplier<Storage> opened = () -> isEncrypted ? new EncryptedStorage(storage, key) : storage;
+    node.backUp(opened.get());
     Random random = new Random(1);
     for (Path file : Stream.concat(packs().stream(), filesIn("backups").stream()).toList()) {
       for (int position : List.of(0, random.nextInt((int) Files.size(file)), (int) Files.size(file) - 40,
           (int) Files.size(file) - 1)) {
         flip(file, position);
-        assertThat(verify()).as("%s at %d", file, position).isEqualTo(1);
+        assertThat(faultsIn(new Repository(opened.get()))).as("%s at %d", file, position).isNotEmpty();
         flip(file, position);
       }
     }
-    assertIntact();
+    assertThat(faultsIn(new Repository(opened.get()))).isEmpty();
   }
 
   @Test
@@ -295,20 +274,6 @@ class RepositoryTest {
     Files.delete(folder.resolve("notes"));
     node.backUp(storage);
     assertThatThrownBy(() -> new Repository(storage).requireUsableBy("two")).hasMessageContaining("backups of cluster one");
-  }
-
-  @Test
-  void eachRuleOfAPruneKeepsTheNewestOfItsPeriods() throws Exception {
-    node.objects.clear();
-    for (int day = 0; day < 40; day++) {
-      node.backUp(storage);
-    }
-
-    assertThat(cli.run("backup", "prune", folder.toString(), "--keep-daily=2", "--keep-weekly=3", "--keep-monthly=2"))
-        .isZero();
-    assertThat(new Repository(storage).ids()).map(id -> id.substring(4, 8))
-        .containsExactly("0131", "0201", "0208", "0209", "0210");
-    assertThat(cli.run("backup", "prune", folder.toString())).isEqualTo(2);
   }
 
   private Storage with(HookedStorage.Hook hook) {
@@ -342,17 +307,10 @@ class RepositoryTest {
     return new Pruning(new Repository(target), new Retention(1, 0, 0, 0), QUIET).run();
   }
 
-  private int verify(String... options) {
-    return cli.run(Stream.concat(Stream.of("backup", "verify", folder.toString()), Stream.of(options))
-        .toArray(String[]::new));
-  }
-
   private void assertIntact() throws IOException {
-    StringWriter out = new StringWriter();
     Repository repository = new Repository(storage);
     assertThat(repository.ids()).isNotEmpty();
-    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), NOWHERE).run(repository.ids()))
-        .as(out::toString).isTrue();
+    assertThat(faultsIn(repository)).isEmpty();
   }
 
   private List<Path> packs() throws IOException {
@@ -384,11 +342,5 @@ class RepositoryTest {
     for (Path file : files) {
       Files.delete(file);
     }
-  }
-
-  private static void flip(Path file, int position) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    bytes[position] ^= 1;
-    Files.write(file, bytes);
   }
 }

@@ -1,20 +1,16 @@
-package io.flotilla.cli.backup;
+package io.flotilla.backup.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpServer;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.calls.BackupChoice;
+import io.flotilla.backup.calls.PartCalls;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.create.NewBackup;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
-import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cluster.access.AccessList;
-import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
@@ -22,12 +18,10 @@ import io.flotilla.files.namespace.StoredObject;
 import io.flotilla.files.namespace.Version;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Traits;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,64 +35,35 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
-/** Answers the requests of {@code backup create} for a cluster with one bucket. Each object is one piece. */
-final class FakeFileNode implements AutoCloseable {
-  static final int OBJECT_BYTES = 1_000;
-
-  @Command
-  private static final class Target {
-    @Mixin
-    private EndpointOptions endpoints;
-  }
+/** Answers the calls of {@code backup create} for a cluster with one bucket. Each object is one piece. */
+public final class FakeFileNode implements PartCalls {
+  public static final int OBJECT_BYTES = 1_000;
 
   /** The chunk of each object, which also gives its bytes. */
-  final SortedMap<String, Long> objects = new ConcurrentSkipListMap<>();
-  final AtomicLong sentPieces = new AtomicLong();
-  volatile long seed = 1;
+  public final SortedMap<String, Long> objects = new ConcurrentSkipListMap<>();
+  public final AtomicLong sentPieces = new AtomicLong();
+  public volatile long seed = 1;
   /** The parts that the cluster has, and those of them that the next backups leave out. */
-  volatile List<String> parts = List.of(Parts.FILES);
-  volatile List<String> without = List.of();
-  volatile List<BucketSetting> settings = List.of();
+  public volatile List<String> parts = List.of(Parts.FILES);
+  public volatile List<String> without = List.of();
+  public volatile List<BucketSetting> settings = List.of();
 
-  private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final AtomicLong chunks = new AtomicLong();
   private final AtomicLong days = new AtomicLong();
 
-  FakeFileNode() throws IOException {
-    server.createContext("/", exchange -> {
-      byte[] body = switch (exchange.getRequestURI().getPath()) {
-        case "/v1/backup" -> file();
-        case "/v1/backup/parts" -> "{\"cluster\":\"one\"}".getBytes(UTF_8);
-        default -> bytesOf(PieceLists.read(exchange.getRequestBody().readAllBytes()));
-      };
-      exchange.getResponseHeaders().add("Connection", "close");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-      exchange.close();
-    });
-    server.start();
-  }
-
   /** Writes the objects with these numbers again. */
-  void write(int from, int to) {
+  public void write(int from, int to) {
     IntStream.range(from, to).forEach(number -> objects.put("o%03d".formatted(number), chunks.incrementAndGet()));
   }
 
   /** Each backup is a day later than the one before. A pack holds ten objects. */
-  Manifest backUp(Storage storage) throws IOException, InterruptedException {
-    Endpoints nodes = CommandLine.populateCommand(new Target(),
-        "--endpoint=http://127.0.0.1:" + server.getAddress().getPort())
-        .endpoints.open();
-    PrintWriter err = new PrintWriter(Writer.nullWriter());
-    return new NewBackup(new PartsApi(nodes, Duration.ZERO, err), new NewBackup.Options(Set.of(), false, false), _ -> { })
+  public Manifest backUp(Storage storage) throws IOException, InterruptedException {
+    return new NewBackup(this, new NewBackup.Options(Set.of(), false, false), _ -> { })
         .intoRepository(new Repository(storage), false, 10 * OBJECT_BYTES, _ -> { }).manifest();
   }
 
-  private byte[] file() throws IOException {
+  public byte[] file() throws IOException {
     List<SavedRecord> records = new ArrayList<>();
     objects.values().stream().sorted().forEach(chunk -> records.add(new SavedRecord.SavedPiece(pieceOf(chunk), seed)));
     records.add(new SavedRecord.SavedBucket("b", "b", 0, settings));
@@ -127,7 +92,8 @@ final class FakeFileNode implements AutoCloseable {
     return new Piece(chunk, 0, OBJECT_BYTES);
   }
 
-  private byte[] bytesOf(List<Piece> pieces) {
+  @Override
+  public byte[] bytesOf(List<Piece> pieces) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (Piece piece : pieces) {
       byte[] bytes = new byte[piece.length()];
@@ -139,7 +105,35 @@ final class FakeFileNode implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    server.stop(0);
+  public Optional<Cluster> cluster() {
+    return Optional.of(new Cluster("one", new TreeMap<>()));
+  }
+
+  @Override
+  public InputStream download(String id, BackupChoice choice) throws IOException {
+    return new ByteArrayInputStream(file());
+  }
+
+  @Override
+  public Pin keepPin(String id) {
+    return () -> { };
+  }
+
+  @Override
+  public void noteBackup(BackupHeader header) {}
+
+  @Override
+  public Loaded load(String part, String backup, long after, List<byte[]> records, boolean isLast) {
+    throw new UnsupportedOperationException("only a restore calls this");
+  }
+
+  @Override
+  public void storePieces(String backup, byte[] body) {
+    throw new UnsupportedOperationException("only a restore calls this");
+  }
+
+  @Override
+  public void open() {
+    throw new UnsupportedOperationException("only a restore calls this");
   }
 }

@@ -1,21 +1,15 @@
-package io.flotilla.cli.backup;
+package io.flotilla.backup.repository;
 
-import static io.flotilla.cli.common.Json.JSON;
+import static io.flotilla.backup.testing.Damage.faultsIn;
+import static io.flotilla.backup.testing.Damage.flip;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.contents.Contents;
 import io.flotilla.backup.contents.Parts;
-import io.flotilla.backup.repository.DamagedException;
-import io.flotilla.backup.repository.FolderStorage;
-import io.flotilla.backup.repository.LocalFile;
-import io.flotilla.backup.repository.Manifest;
-import io.flotilla.backup.repository.PackCheck;
-import io.flotilla.backup.repository.Pruning;
-import io.flotilla.backup.repository.Repository;
-import io.flotilla.backup.repository.Retention;
-import io.flotilla.backup.repository.SliceIndex;
-import io.flotilla.cli.CapturedCommandLine;
+import io.flotilla.backup.testing.FakeFileNode;
+import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
@@ -28,7 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,22 +35,15 @@ class PruneTest {
   private static final List<String> PARTS = List.of(Parts.FILES, Parts.ETCD, Parts.REGISTERS);
   private static final int SEEDS = Integer.getInteger("prune.seeds", 40);
 
-  private final CapturedCommandLine cli = new CapturedCommandLine();
-  private FakeFileNode node;
+  private final FakeFileNode node = new FakeFileNode();
 
   @TempDir
   private Path folder;
 
   @BeforeEach
-  void start() throws IOException {
-    node = new FakeFileNode();
+  void start() {
     node.parts = PARTS;
     node.write(0, 20);
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   @Test
@@ -87,32 +74,6 @@ class PruneTest {
     assertThat(removals).isPositive();
   }
 
-  @Test
-  void theNewestBackupOfEachPartStays() throws Exception {
-    backUp();
-    String withFiles = backUp(Parts.ETCD).id();
-    String withEtcd = backUp(Parts.FILES).id();
-    backUp(Parts.FILES, Parts.ETCD);
-    backUp(Parts.FILES, Parts.ETCD);
-
-    assertThat(run("prune", "--keep-last=1", "--dry-run", "--json")).as(cli.err()).isZero();
-    assertThat(JSON.readTree(cli.out()).path("keptForParts").path(withEtcd).toString()).isEqualTo("[\"etcd\"]");
-    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
-    assertThat(cli.out()).contains(withFiles + " stays, because no newer backup has the files",
-        withEtcd + " stays, because no newer backup has etcd's keys", "Removed 2 backups", "3 stay");
-    assertThat(run("verify")).isZero();
-  }
-
-  @Test
-  void aListShowsWhatEachBackupLacks() throws Exception {
-    backUp();
-    backUp(Parts.FILES, Parts.ETCD);
-
-    assertThat(run("list")).isZero();
-    assertThat(cli.out().lines().map(line -> line.substring(line.lastIndexOf("  ")).strip()))
-        .containsExactly("LACKS", "-", "files, etcd");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"pack", "gz", "index", "json"})
   void anEmptyFileOfTheNewestBackupStopsAPrune(String kind) throws Exception {
@@ -124,8 +85,7 @@ class PruneTest {
 
     assertRefusal(name, "delete all versions of backups/" + newest.id() + ".json");
     Files.delete(folder.resolve("backups/" + newest.id() + ".json"));
-    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
-    assertThat(run("verify")).isZero();
+    assertThatAPruneLeavesOneWholeBackup();
   }
 
   @Test
@@ -144,8 +104,7 @@ class PruneTest {
     Files.write(folder.resolve(backUp().dataName()), new byte[0]);
     backUp();
 
-    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
-    assertThat(run("verify")).isZero();
+    assertThatAPruneLeavesOneWholeBackup();
   }
 
   @Test
@@ -224,10 +183,21 @@ class PruneTest {
 
   private void assertRefusal(String... texts) throws IOException {
     List<Path> before = filesIn(folder);
-    assertThat(run("prune", "--keep-last=1", "--dry-run")).isEqualTo(1);
-    assertThat(run("prune", "--keep-last=1")).isEqualTo(1);
-    assertThat(cli.err()).contains(texts).contains("nothing was deleted");
+    for (ThrowingCallable step : List.<ThrowingCallable>of(pruning()::plan, pruning()::run)) {
+      assertThatThrownBy(step).isInstanceOf(CommandFailedException.class).hasMessageContainingAll(texts)
+          .hasMessageContaining("nothing was deleted");
+    }
     assertThat(filesIn(folder)).isEqualTo(before);
+  }
+
+  private void assertThatAPruneLeavesOneWholeBackup() throws IOException, InterruptedException {
+    Pruning pruning = pruning();
+    assertThat(pruning.run().kept()).hasSize(1);
+    assertThat(faultsIn(pruning.repository())).isEmpty();
+  }
+
+  private Pruning pruning() {
+    return new Pruning(new Repository(new FolderStorage(folder)), new Retention(1, 0, 0, 0), QUIET);
   }
 
   private Manifest backUp(String... without) throws IOException, InterruptedException {
@@ -235,19 +205,9 @@ class PruneTest {
     return node.backUp(new HookedStorage(new FolderStorage(folder), _ -> { }));
   }
 
-  private int run(String command, String... options) {
-    return cli.run(Stream.concat(Stream.of("backup", command, folder.toString()), Stream.of(options)).toArray(String[]::new));
-  }
-
   private static List<Path> filesIn(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       return files.filter(Files::isRegularFile).sorted().toList();
     }
-  }
-
-  private static void flip(Path file, int position) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    bytes[position] ^= 1;
-    Files.write(file, bytes);
   }
 }
