@@ -335,6 +335,8 @@
             <id>libraries</id><phase>${libraries.phase}</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- Only the durable store of Pekko's distributed data needs these, and no node has one. Kryo has its own copy of ASM. -->
+              <excludeGroupIds>org.lmdbjava,com.github.jnr,org.ow2.asm</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
