@@ -205,7 +205,8 @@ public final class MapReduceSimulation {
 
   void reduced(TaskWork.ReduceWork reduce) {
     Set<Integer> shares = reduce.mapOutputs().stream().map(output -> output.attempt().task().number()).collect(Collectors.toSet());
-    require(shares.size() == maps && reduce.mapOutputs().size() == maps, "Each map task's share once", "%s has %s", reduce.id(), shares);
+    require(shares.size() == maps && reduce.mapOutputs().size() == maps, "Each map task's share once",
+        "%s has read the output of the map tasks %s, but the job has %d", reduce.id(), shares, maps);
     parts.computeIfAbsent(reduce.id().task().jobId(), _ -> new TreeMap<>()).put(reduce.id().task().number(), shares);
   }
 

@@ -79,6 +79,12 @@ class MutantsTest {
   }
 
   @TestFactory
+  @Tag("jobs")
+  Stream<DynamicTest> ofJobs() throws IOException, InterruptedException {
+    return mutantsOf("jobs");
+  }
+
+  @TestFactory
   @Tag("clients")
   Stream<DynamicTest> ofClients() throws IOException, InterruptedException {
     return mutantsOf("clients");
