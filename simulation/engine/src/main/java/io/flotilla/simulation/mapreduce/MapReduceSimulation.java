@@ -155,14 +155,15 @@ public final class MapReduceSimulation {
     if (before != null && before.endedMillis().isPresent() && job.endedMillis().isEmpty()) {
       return;   // from a deposed coordinator that does not know it yet
     }
-    require(before == null || before.endedMillis().isEmpty() || before.state() == job.state(), "Ended jobs stay so", "%s, then %s",
+    world.check(before == null || before.endedMillis().isEmpty() || before.state() == job.state(), "Ended jobs stay so", "%s, then %s",
         before, job);
     jobs.put(job.id(), job);
     if (job.state() == JobStatus.State.SUCCEEDED) {
       Set<Integer> all = IntStream.range(0, maps).boxed().collect(Collectors.toSet());
-      require(committed.contains(job.id()), "Output is complete", "%s is not committed", job);
-      require(parts.get(job.id()).size() == reducers && parts.get(job.id()).values().stream().allMatch(all::equals), "Output is complete",
-          "%s has %s", job, parts.get(job.id()));
+      world.check(committed.contains(job.id()), "Output is complete", "%s is not committed", job);
+      Map<Integer, Set<Integer>> written = parts.getOrDefault(job.id(), new TreeMap<>());
+      world.check(written.size() == reducers && written.values().stream().allMatch(all::equals), "Output is complete",
+          "%s has %s", job, written);
     }
   }
 
@@ -185,7 +186,7 @@ public final class MapReduceSimulation {
 
   void began(TaskWork work, Node on) {
     String before = begun.putIfAbsent(work.id(), on.id());
-    require(before == null, "Attempts are begun once", "%s on %s, before on %s", work.id(), on, before);
+    world.check(before == null, "Attempts are begun once", "%s on %s, before on %s", work.id(), on, before);
   }
 
   Duration duration(TaskWork work, RandomGenerator random) {
