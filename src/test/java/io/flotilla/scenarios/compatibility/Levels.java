@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /** The levels, and the folders with what was recorded from their releases. */
 final class Levels {
   /** The level that the next release will have. All lower ones are released. */
-  static final int OPEN = 5;
+  static final int OPEN = 6;
   static final Path FOLDER = Path.of("src/test/compatibility");
 
   private Levels() {}

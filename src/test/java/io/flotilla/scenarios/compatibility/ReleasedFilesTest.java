@@ -26,7 +26,10 @@ class ReleasedFilesTest {
       "3, commands.txt, 3c2b6c3a8170da26",
       "4, formats.txt, 5118ec83eb591466",
       "4, api.txt, 1340c192c32cee4f",
-      "4, commands.txt, 73a471e746774fb0"})
+      "4, commands.txt, 73a471e746774fb0",
+      "5, formats.txt, d14d7cc383a134a8",
+      "5, api.txt, ad7f93d7247be949",
+      "5, commands.txt, 8dd25479be4872bc"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -65,7 +68,16 @@ class ReleasedFilesTest {
       "4, encrypted.zip, c6c07ad7ec558ba8",
       "4, examples.zip, 02ecbec87e3430d9",
       "4, exchanges.jsonl, 8c8b71942bbba0c4",
-      "4, machine.zip, 4bde767aad85a523"})
+      "4, machine.zip, 4bde767aad85a523",
+      "5, application.conf, b03df1f2f3e9195e",
+      "5, backup.gz, 906ddb30310993d6",
+      "5, backups.zip, 2a15d57744cdb5ee",
+      "5, data-answers.jsonl, ee8702f214d4838e",
+      "5, data.zip, 9ec83ac08cca6e18",
+      "5, encrypted.zip, 7870b68197ad0bb7",
+      "5, examples.zip, 20dc1939e597d6c7",
+      "5, exchanges.jsonl, e8b4f1810ed2e3d3",
+      "5, machine.zip, 44a6899520fb7df1"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))
