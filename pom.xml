@@ -79,6 +79,11 @@
       <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version><scope>test</scope>
     </dependency>
