@@ -21,6 +21,13 @@
 
   <profiles>
     <profile>
+      <!-- Only for benchmarks/mapreduce. -->
+      <id>dataframes</id>
+      <dependencies>
+        <dependency><groupId>org.apache.spark</groupId><artifactId>spark-sql_2.13</artifactId><version>${spark.version}</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- Only for benchmarks/s3a, because hadoop-aws brings AWS's SDK as one jar of over 500 MB. -->
       <id>s3a</id>
       <dependencies>

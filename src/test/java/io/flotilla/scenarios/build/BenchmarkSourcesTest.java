@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("tools")
 class BenchmarkSourcesTest {
   private static final Path HELPERS = Path.of("benchmarks/lib").toAbsolutePath();
-  private static final Map<String, String> PROFILES = Map.of("spark", "contracts");
+  private static final Map<String, String> PROFILES = Map.of("spark", "contracts,dataframes");
 
   @TempDir
   private Path scratch;
