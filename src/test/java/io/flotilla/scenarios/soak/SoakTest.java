@@ -26,7 +26,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SoakTest {
   private static final String SCRIPT = Path.of("benchmarks/soak").toAbsolutePath().toString();
   private static final String REFUSAL = "The soak has changed nothing, because it needs:";
-  private static final long LIMIT_MINUTES = 30;
+  private static final int FAULT_MINUTES = Integer.getInteger("soak.minutes", 5);
+  private static final long LIMIT_MINUTES = FAULT_MINUTES + 25L;
 
   @TempDir
   private Path folder;
@@ -51,8 +52,8 @@ class SoakTest {
   }
 
   @Test
-  void fiveMinutesOfFaultsPassAllChecks() throws Exception {
-    start("5", "1");
+  void someMinutesOfFaultsPassAllChecks() throws Exception {
+    start(Integer.toString(FAULT_MINUTES), "1");
 
     assertThat(soak.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
     skipIfRefused();
