@@ -10,21 +10,20 @@ start_server() { # system, command
   PEER_PIDS="$PEER_PIDS $!"
 }
 
-# Three copies, without sync.
+# Three copies, without sync. The first process also has the master, the filer and the S3 gateway.
 start_seaweedfs() {
-  local i master=-master=127.0.0.1:19610.19620
+  local i
   claim_port SeaweedFS 19615
-  mkdir -p "$WORK"/SeaweedFS/{m,v1,v2,v3,f}
+  mkdir -p "$WORK"/SeaweedFS/{m,v1,v2,v3}
   printf '{"identities":[{"name":"b","credentials":[{"accessKey":"%s","secretKey":"%s"}],"actions":["Admin"]}]}' \
     "$PEER_KEY" "$PEER_SECRET" > "$WORK/SeaweedFS/s3.json"
-  start_server SeaweedFS weed master -ip=127.0.0.1 -port=19610 -port.grpc=19620 -mdir=m -peers=none -telemetry=false \
-    -defaultReplication=002 -volumeSizeLimitMB=1024
-  for i in 1 2 3; do
-    start_server SeaweedFS weed volume -ip=127.0.0.1 "-port=1961$i" "-port.grpc=1962$i" "-dir=v$i" -max=400 "$master"
+  start_server SeaweedFS weed server -ip=127.0.0.1 -master.port=19610 -master.port.grpc=19620 -master.dir=m -master.peers=none \
+    -master.telemetry=false -master.defaultReplication=002 -master.volumeSizeLimitMB=1024 \
+    -volume.port=19611 -volume.port.grpc=19621 -dir=v1 -volume.max=400 -filer -filer.port=19614 -filer.port.grpc=19624 \
+    -s3 -s3.port=19615 -s3.port.grpc=19625 -s3.port.iceberg=0 -s3.config=s3.json
+  for i in 2 3; do
+    start_server SeaweedFS weed volume -ip=127.0.0.1 "-port=1961$i" "-port.grpc=1962$i" "-dir=v$i" -max=400 -master=127.0.0.1:19610.19620
   done
-  start_server SeaweedFS weed filer -ip=127.0.0.1 -port=19614 -port.grpc=19624 -defaultStoreDir=f "$master"
-  start_server SeaweedFS weed s3 -ip.bind=127.0.0.1 -port=19615 -port.grpc=19625 -port.iceberg=0 \
-    -filer=127.0.0.1:19614.19624 -config=s3.json
   await_peer SeaweedFS
 }
 
