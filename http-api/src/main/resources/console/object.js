@@ -53,11 +53,12 @@ export function objectPanel(place, session, refresh) {
         html.a({ href: `/v1/${contentPath(bucket, object)}`, download: key.split('/').at(-1) || 'object' }, 'Download')),
       pairs('Property', { ETag: etag, ...checksums, ...headers }), pairs('Tag', tags));
   };
+  const find = id => findObject(bucket, key, id);
   return async settings => {
-    const current = await findObject(bucket, key);
-    const shown = version ? await findObject(bucket, key, version) : current;
+    const current = await find();
+    const shown = version ? await find(version) : current;
     return Promise.all([details(shown, shown?.version === current?.version, settings),
-      hasVersions(settings) && orProblem(versionsCard(place, { settings, current }, session))]);
+      hasVersions(settings) && orProblem(versionsCard(place, { settings, current, find }, session))]);
   };
 }
 

@@ -13,21 +13,30 @@ const PAGE_VERSIONS = 20;
 
 /**
  * @param {object} place the parameters of the screen. `version` is the selected version, and `older` is the page
- * @param {{ settings: object, current: ?object }} state of the bucket, and of the object unless it is deleted
+ * @param {{ settings: object, current: ?object, find: (version: string) => Promise<?object> }} state of the bucket, and of the
+ *   object unless it is deleted. `find` reads one of its versions
  */
-export async function versionsCard(place, { settings, current }, session) {
+export async function versionsCard(place, { settings, current, find }, session) {
   const { bucket, key, older } = place;
   const page = await get(`${bucketPath(bucket)}/versions?${query({ key, after: older, limit: PAGE_VERSIONS })}`);
+  const seen = await shownAsCurrent(page, current, find);
   const isEnabled = settings.versioning === 'enabled';
   const mayRestore = isEnabled && mayWriteFile(session, bucket, key);
   const row = listed => [labelOf(listed, place), listed.deleteMarker ? '' : bytes(listed.sizeBytes),
     mayRestore && !listed.current && !listed.deleteMarker
-      && action('Restore', `version ${listed.version}`, () => restore(place, listed, current))];
+      && action('Restore', `version ${listed.version}`, () => restore(place, listed, seen))];
   const pageLink = (text, from) => html.a({ href: link('files', { ...place, older: from }) }, text);
   return card({ title: 'Versions', about: !isEnabled && 'Versioning is suspended. Enable it to restore a version.' },
     table(['Version', numeric('Size'), ACTIONS], page.versions.map(row), empty('No versions')),
     (older || page.next) && html.div({ class: 'facts' },
       older && pageLink('Newest versions', null), page.next && pageLink('Older versions', page.next)));
+}
+
+/** The list is read after the object, so it may have a newer version. Only its first page has the current one. */
+function shownAsCurrent(page, current, find) {
+  const listed = page.versions.find(each => each.current);
+  if (!listed || listed.version === current?.version) return current;
+  return listed.deleteMarker ? null : find(listed.version);
 }
 
 function labelOf({ version, modifiedMillis, current, deleteMarker }, place) {

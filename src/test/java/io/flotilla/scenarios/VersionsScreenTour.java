@@ -27,6 +27,11 @@ record VersionsScreenTour(Browser browser, FilesCluster cluster) {
   private static final String POLICY = """
       {"Version":"2012-10-17","Statement":[
         {"Effect":"Allow","Principal":"*","Action":"s3:GetObject","Resource":"arn:aws:s3:::site/*"}]}""";
+  /** Until the next navigation, each refresh reads this version as the current object, as if a write came just after that read. */
+  private static final String READ_BEFORE_WRITE = """
+      const [real, version] = [window.fetch, arguments[0]];
+      window.fetch = (url, options) => real(/object[?]key=[^&]*$/.test(url) ? `${url}&version=${version}` : url, options);
+      addEventListener('hashchange', () => window.fetch = real, { once: true });""";
 
   void run() throws IOException {
     try (S3Client client = cluster.client("n1")) {
@@ -94,6 +99,7 @@ record VersionsScreenTour(Browser browser, FilesCluster cluster) {
 
   private void restoresOnlyOverWhatItHasShown(S3Client client) throws IOException {
     browser.press("Restore");
+    browser.driver.executeScript(READ_BEFORE_WRITE, client.headObject(request -> request.bucket("vault").key(KEY)).versionId());
     String third = put(client, KEY, "third draft");
     browser.press("Restore the version");
     Await.until("the restore is rejected", () -> browser.textOf("dialog .failure").contains(SHOWN_KEY));
