@@ -44,8 +44,8 @@ class DataDirectoryTest {
   @Test
   void aFolderOfANewerFormatIsRefusedAndUnchanged() throws IOException {
     Files.createDirectories(path);
-    Files.writeString(path.resolve("FORMAT"), "format=7\nnodeId=n1\n");
-    assertRefusedAndUnchanged("its format is 7, this program knows only formats up to 6");
+    Files.writeString(path.resolve("FORMAT"), "format=8\nnodeId=n1\n");
+    assertRefusedAndUnchanged("its format is 8, this program knows only formats up to 7");
   }
 
   @Test

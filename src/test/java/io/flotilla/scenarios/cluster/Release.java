@@ -21,7 +21,8 @@ public final class Release {
       1, "83f65c3452d237054650eef01e52f3cae470310e",
       2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325", // version 1.0.0
       3, "83e686ce424d76dc0d222f6512c37b355ad17da8", // version 1.1.0
-      4, "daed44dc6b636305bad00bbb4161d2d61e476423"); // version 1.2.0
+      4, "daed44dc6b636305bad00bbb4161d2d61e476423", // version 1.2.0
+      5, "7e9226ca608825927f6860012e89a8e45032d9ee"); // version 1.3.0
 
   private final Path home;
 
