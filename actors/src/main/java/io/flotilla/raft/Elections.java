@@ -12,6 +12,9 @@ final class Elections {
   /**
    * A follower or candidate campaigns, unless it has recently heard from a leader. Messages from the leader do not restart the timer. Instead,
    * the follower waits here for the rest of the timeout.
+   *
+   * <p>The timeout does not cover syncs. So a server with pending writes waits again. Otherwise, on a slow disk, it would
+   * begin the next term before its vote or its request for votes is sent, and no election would ever end.
    */
   static Step onElectionTimeout(RaftState state, long nowNanos) {
     return switch (state.role()) {
@@ -22,7 +25,8 @@ final class Elections {
         Transfers.abandoned(state).and(RoleChanges.electionTimer(state));
       case Role.Follower follower when Contacts.isLeaderAlive(state, nowNanos) ->
         Step.to(state, Contacts.remainingTime(state, follower, nowNanos));
-      case Role.Follower _, Role.PreCandidate _, Role.Candidate _ -> RoleChanges.becomePreCandidate(state);
+      case Role.Follower _, Role.PreCandidate _, Role.Candidate _ ->
+        state.writes().arePending() ? Step.to(state, RoleChanges.electionTimer(state)) : RoleChanges.becomePreCandidate(state);
     };
   }
 
@@ -70,12 +74,16 @@ final class Elections {
    *
    * <p>The paper warns that ranking candidates can delay elections (§5.2). Here it does no harm: no term has begun, the server that gives way
    * keeps its election timer running, and a server refuses lower-ranked ones only until it is refused itself or asks again.
+   *
+   * <p>A server with pending writes refuses. A pre-vote needs no disk, so it would overtake a vote that is being synced, and
+   * the next term would drop that vote. A hung disk blocks no election by this, because it could not sync a vote either.
    */
   static Step onPreVote(RaftState state, RaftMessage.PreVote preVote, long nowNanos) {
     boolean outranked = outranks(preVote, state);
     boolean insists = !outranked && state.role() instanceof Role.PreCandidate asking && asking.insists();
     boolean granted = preVote.term() > state.currentTerm() && !Contacts.isLeaderAlive(state, nowNanos) && !insists
-        && isUpToDate(state, preVote.lastLogTerm(), preVote.lastLogIndex()) && !state.isStalled();
+        && isUpToDate(state, preVote.lastLogTerm(), preVote.lastLogIndex()) && !state.isStalled()
+        && !state.writes().arePending();
     boolean givesWay = granted && outranked && state.role() instanceof Role.PreCandidate;
     RaftMessage answer = granted
         ? new RaftMessage.PreVoteGranted(preVote.term(), state.self())

@@ -32,7 +32,8 @@ final class Following {
 
   /**
    * Takes no entries, because they would only fill the heap. It confirms the leader, so that a group whose disks all hang keeps
-   * its leader and its reads. But once the group commits without it, it is silent. Otherwise the leader would keep its whole log.
+   * its leader. Linearizable reads go on too, unless the leader has offered an entry that no follower has synced. Once the group
+   * commits without this follower, it is silent. Otherwise the leader would keep its whole log.
    */
   private static Step onAppendWhileStalled(RaftState state, RaftMessage.AppendEntries append) {
     return append.leaderCommit() > state.log().lastIndex() ? Step.to(state) : answer(state, append, 0);

@@ -110,7 +110,7 @@ public final class RaftCore {
       case RaftMessage stale when stale.term() < state.currentTerm() -> onStale(state, stale);
       case RaftMessage newer when newer.term() > state.currentTerm() ->
         RoleChanges.becomeFollower(state, newer.term(), Optional.empty())
-            .then(settled -> onCurrentTerm(settled, newer, nowNanos));
+            .then(settled -> onCurrentTerm(settled, newer, nowNanos)).withOneWrite();
       case RaftMessage current -> onCurrentTerm(state, current, nowNanos);
     };
   }

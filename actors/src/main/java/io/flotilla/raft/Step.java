@@ -1,5 +1,6 @@
 package io.flotilla.raft;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -27,6 +28,21 @@ public record Step(RaftState next, List<Effect> effects) {
 
   Step and(Effect... more) {
     return followedBy(to(next, more));
+  }
+
+  /**
+   * Drops a write without entries if a later write follows. That one also has the term and the vote, and confirms all
+   * earlier write numbers. So a vote in a new term takes one sync instead of two.
+   */
+  Step withOneWrite() {
+    List<Effect> kept = new ArrayList<>();
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Persist) {
+        kept.removeIf(earlier -> earlier instanceof Effect.Persist write && write.entries().isEmpty());
+      }
+      kept.add(effect);
+    }
+    return new Step(next, kept);
   }
 
   private Step followedBy(Step following) {

@@ -29,6 +29,10 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
     return new Writes(0, durableIndex, List.of());
   }
 
+  public boolean arePending() {
+    return !pending.isEmpty();
+  }
+
   /** Requests another write, after which the log ends at {@code lastIndex}. */
   Writes asked(long lastIndex) {
     List<Pending> more = new ArrayList<>(pending);

@@ -253,9 +253,9 @@ class Figure2Test {
     }
 
     @Test
-    void aCandidateMayAlsoRequestVotesAfterItsTimeout() {
+    void aCandidateWaitsForItsOwnVoteBeyondItsTimeout() {
       RaftState waits = electionTimeouts(receive(preCandidate(1, "1"), new RaftMessage.PreVoteGranted(2, N2)).next(), 1);
-      assertThat(waits.role()).isInstanceOf(Role.PreCandidate.class);
+      assertThat(waits.role()).isInstanceOf(Role.Candidate.class);
       Step voted = persisted(waits);
       assertThat(sent(voted)).containsOnly(new RaftMessage.RequestVote(2, SELF, 1, 1, false));
       assertThat(receive(voted.next(), new RaftMessage.VoteGranted(2, N2)).next().role()).isInstanceOf(Role.Leader.class);
@@ -279,11 +279,11 @@ class Figure2Test {
     }
 
     @Test
-    void aLateVoteForItselfDoesNotElectAServerThatHasBecomeAFollower() {
+    void aCandidateGrantsPreVotesOnlyOnceItsOwnVoteIsDurable() {
       RaftState waits = electionTimeouts(receive(preCandidate(1, "1"), new RaftMessage.PreVoteGranted(2, N2)).next(), 1);
-      RaftState followed = receive(waits, new RaftMessage.PreVote(3, N2, 1, 1)).next();
-      RaftState voted = persisted(electionTimeouts(followed, 1)).next();
-      assertThat(receive(voted, new RaftMessage.VoteGranted(2, N2)).next().role()).isInstanceOf(Role.PreCandidate.class);
+      RaftMessage.PreVote preVote = new RaftMessage.PreVote(3, N2, 1, 1);
+      assertThat(sent(receive(waits, preVote))).containsOnly(new RaftMessage.PreVoteRefused(2, SELF));
+      assertThat(sent(receive(persisted(waits).next(), preVote))).containsOnly(new RaftMessage.PreVoteGranted(3, SELF));
     }
 
     private static RaftState electionTimeouts(RaftState state, int times) {
