@@ -87,7 +87,9 @@ final class Acceptor {
     if (promised.isAbove(accept.ballot())) {
       return new Answer.Refused(promised);
     }
-    change(new AcceptorChange.Accepted(accept.name(), accept.ballot(), accept.content()));
+    if (!slot(accept.name()).accepted().equals(accept.ballot())) { // A repeated question must not cost another sync.
+      change(new AcceptorChange.Accepted(accept.name(), accept.ballot(), accept.content()));
+    }
     return new Answer.Done();
   }
 

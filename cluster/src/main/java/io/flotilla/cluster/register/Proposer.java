@@ -26,6 +26,9 @@ final class Proposer {
   /** Asks all acceptors of the attempt's epoch. */
   record Send(Question question) implements Step {}
 
+  /** Asks the same again. Answers to the earlier copies still count. */
+  record Repeat(Question question) implements Step {}
+
   /** Begins another attempt after a pause. */
   record Retry() implements Step {}
 
@@ -45,6 +48,8 @@ final class Proposer {
   private final Set<AcceptorId> accepted = new HashSet<>();
   private RegisterEpoch epoch = RegisterEpoch.NONE;
   private Ballot ballot = Ballot.NONE;
+  private Optional<Question> question = Optional.empty();
+  private boolean isRepeated;
   private boolean isReading;
   private Optional<Proposal> proposal = Optional.empty();
   private Reason obstacle = Reason.NO_QUORUM;
@@ -64,20 +69,26 @@ final class Proposer {
     withoutRoom.clear();
     accepted.clear();
     isReading = request instanceof RegisterRequest.Get && !isSweep;
-    return isReading ? new Send(new Question.Read(request.name())) : prepare();
+    return isReading ? send(new Question.Read(request.name())) : prepare();
   }
 
   private Step prepare() {
     isReading = false;
     holdings.clear();
-    return new Send(new Question.Prepare(request.name(), ballot, isSweep));
+    return send(new Question.Prepare(request.name(), ballot, isSweep));
+  }
+
+  private Step send(Question next) {
+    question = Optional.of(next);
+    isRepeated = false;
+    return new Send(next);
   }
 
   Step onAnswer(AcceptorId from, Answer answer) {
     return switch (answer) {
       case Answer.Holds holds -> onHolds(from, holds);
       case Answer.Done _ -> onAccepted(from);
-      case Answer.Refused(var promised) when promised.equals(ballot) -> new Wait(); // The Prepare has arrived twice.
+      case Answer.Refused(var promised) when promised.equals(ballot) -> onSecondPrepare(from);
       case Answer.Refused _ -> {
         obstacle = Reason.CONTENDED;
         yield endAttempt();
@@ -89,6 +100,11 @@ final class Proposer {
       case Answer.OtherEpoch(var other) -> other.number() > epoch.number() ? endAttempt() : new Wait();
       case Answer.Names _, Answer.Counted _ -> new Wait();
     };
+  }
+
+  /** An acceptor answers only the first copy of a Prepare with its content. If that answer is lost, only a new ballot helps. */
+  private Step onSecondPrepare(AcceptorId from) {
+    return isRepeated && !holdings.containsKey(from) ? new Retry() : new Wait();
   }
 
   private Step onHolds(AcceptorId from, Answer.Holds holds) {
@@ -117,7 +133,7 @@ final class Proposer {
       writes.put(ballot, next.reply());
     }
     proposal = Optional.of(next);
-    return new Send(new Question.Accept(request.name(), ballot, next.content()));
+    return send(new Question.Accept(request.name(), ballot, next.content()));
   }
 
   private boolean hasQuorumWithRoom(RegisterContent latest) {
@@ -153,10 +169,15 @@ final class Proposer {
     return accepted.containsAll(epoch.acceptors()) ? new Finish(chosen.reply(), Optional.of(ballot)) : new Wait();
   }
 
-  /** The latest question has not had enough answers in time. */
-  Step onTimeout() {
+  /**
+   * The latest question has not had enough answers in time. The acceptors may only be syncing, so the attempt goes on if it
+   * can still succeed. Otherwise each new ballot would need another sync, and on slow disks no attempt would ever end.
+   */
+  Step onTimeout(RegisterEpoch latestEpoch) {
     obstacle = withoutRoom.isEmpty() ? Reason.NO_QUORUM : obstacle;
-    return endAttempt();
+    boolean lacksOnlyAnswers = withoutRoom.isEmpty() && latestEpoch.number() == epoch.number() && !epoch.isQuorum(accepted::contains);
+    isRepeated = true;
+    return lacksOnlyAnswers ? new Repeat(question.orElseThrow()) : endAttempt();
   }
 
   /** A sweep may have its quorum already, and only wait for the other acceptors. */

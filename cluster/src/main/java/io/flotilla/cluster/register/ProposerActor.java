@@ -128,13 +128,14 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
   private void onTimedOut(Running running) {
     running.timeouts++;
     acceptors.refresh(); // All acceptors of the known epoch may have been replaced.
-    carryOut(running, isOverdue(running) ? running.proposer.giveUp() : running.proposer.onTimeout());
+    carryOut(running, isOverdue(running) ? running.proposer.giveUp() : running.proposer.onTimeout(acceptors.epoch()));
   }
 
   private void carryOut(Running running, Proposer.Step step) {
     switch (step) {
       case Proposer.Wait _ -> { }
       case Proposer.Send(var question) -> ask(running, question);
+      case Proposer.Repeat(var question) -> send(running, question);
       case Proposer.Retry _ -> {
         events.retried();
         continuePause(running, new PauseTicked(renew(running), endOf(running, pacing.pauseNanos(running.attempts))));
@@ -144,8 +145,13 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
   }
 
   private void ask(Running running, Question question) {
-    long id = renew(running);
+    renew(running);
     running.askedNanos = time.nanos();
+    send(running, question);
+  }
+
+  private void send(Running running, Question question) {
+    long id = running.id;
     acceptors.tellAll(new AcceptorProtocol.Ask(id, running.proposer.epoch(), question, replies));
     timers.startSingleTimer(id, new TimedOut(id), time.until(endOf(running, pacing.timeoutNanos(running.timeouts))));
   }

@@ -96,6 +96,11 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
       return move.stage() == Stage.COPYING && stateOf(move.to()).flatMap(MoveState::copy).filter(copy -> copy.pass() == 0).isPresent();
     }
 
+    /** The limit of a request to a group. It is short only while clients wait, and the move can still be cancelled. */
+    Duration limit() {
+      return move.stage() == Stage.COPYING && frozenAtNanos != 0 ? ACTION_LIMIT : STEP_LIMIT;
+    }
+
     private void onState(String group, MoveState state, long nowNanos) {
       outdated.remove(group);
       if (state.equals(states.put(group, state))) {
@@ -117,6 +122,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   private static final int BACKOFF_SHARE = 50;
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
   private static final Duration ACTION_LIMIT = Duration.ofSeconds(2);
+  /** It outlasts a slow write. Otherwise no step would ever be confirmed, and the keys would stay frozen. */
+  private static final Duration STEP_LIMIT = Duration.ofSeconds(12);
 
   /** While the range is frozen, clients wait. So the move is cancelled soon if it makes no progress. */
   private static final Duration FROZEN_PATIENCE = Duration.ofSeconds(2);
@@ -230,7 +237,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     Action action = MovePlan.next(move, current.stateOf(move.from()), current.stateOf(move.to()), current.problem);
     CompletionStage<Optional<Result>> result = switch (action) {
       case Action.Tell(var group, var step) -> ranges.tell(group, new MoveCommand.Advance(move.number(), current.range,
-          group.equals(move.from()) ? move.to() : move.from(), step), ACTION_LIMIT).thenApply(reply -> Optional.of(new Result.Told(group, reply)));
+          group.equals(move.from()) ? move.to() : move.from(), step), current.limit())
+          .thenApply(reply -> Optional.of(new Result.Told(group, reply)));
       case Action.Copy _ -> current.isLeveled ? copy(current) : matchLevels(move);
       case Action.Commit _ -> decide(new RegistryCommand.ShardHandedOver(move.number()), Optional.of(Stage.HANDED_OVER));
       case Action.Cancel(var problem) -> decide(new RegistryCommand.CancelMove(move.number(), problem), Optional.of(Stage.CANCELLED));
@@ -250,9 +258,9 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   private CompletionStage<Optional<Result>> copy(Running current) {
     Move move = current.move;
     CopyProgress progress = current.stateOf(move.to()).flatMap(MoveState::copy).orElse(CopyProgress.NOTHING);
-    return ranges.ask(move.from(), new MoveQuery.ReadPage(move.number(), current.range, progress), CopyPage.CODEC, ACTION_LIMIT)
+    return ranges.ask(move.from(), new MoveQuery.ReadPage(move.number(), current.range, progress), CopyPage.CODEC, current.limit())
         .thenCompose(page -> page.isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
-            : ranges.tell(move.to(), new MoveCommand.Import(move.number(), current.range, progress.pages(), page.get()), ACTION_LIMIT)
+            : ranges.tell(move.to(), new MoveCommand.Import(move.number(), current.range, progress.pages(), page.get()), current.limit())
                 .thenApply(reply -> Optional.of(new Result.Told(move.to(), reply))));
   }
 

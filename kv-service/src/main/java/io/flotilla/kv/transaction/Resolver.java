@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  */
 public final class Resolver {
   private static final Duration LIMIT = Duration.ofSeconds(1);
+  /** For the second attempt. It outlasts a slow write, or the locks would stay as long as the disks are slow. */
+  private static final Duration LONG_LIMIT = Duration.ofSeconds(12);
   private static final long LISTED_AFTER_MILLIS = 1_000;
 
   /** A transaction that has locked keys for long. {@code waitingFor} are those of its groups that do not answer. */
@@ -37,11 +39,13 @@ public final class Resolver {
   public record Report(List<Undecided> transactions, List<String> silentGroups) {}
 
   private final VoteClient votes;
+  private final VoteClient patientVotes;
   private final ClusterDirectory directory;
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
   public Resolver(GroupClient groups, ClusterDirectory directory, ClientTime time) {
     this.votes = new VoteClient(new DelayingClient(groups, time), directory, time, LIMIT);
+    this.patientVotes = new VoteClient(new DelayingClient(groups, time), directory, time, LONG_LIMIT);
     this.directory = directory;
   }
 
@@ -50,15 +54,15 @@ public final class Resolver {
     Background.watch("The search for overdue votes in " + group, overdueIn(group).thenAccept(overdue -> overdue.orElse(List.of()).stream()
         .filter(vote -> inProgress.add(vote.transaction()))
         .forEach(vote -> Background.watch("The resolution of transaction " + vote.transaction(),
-            resolve(vote.parts()).whenComplete((_, _) -> inProgress.remove(vote.transaction()))))));
+            resolve(vote.parts(), votes).whenComplete((_, _) -> inProgress.remove(vote.transaction()))))));
   }
 
-  private CompletionStage<?> resolve(List<Part> parts) {
-    return votes.recover(parts).thenCompose(all -> {
+  private CompletionStage<?> resolve(List<Part> parts, VoteClient client) {
+    return client.recover(parts).thenCompose(all -> {
       CompletionStage<?> finished = switch (Decision.of(all)) {
-        case Decision.Commit(var reply) -> votes.commit(parts, reply);
-        case Decision.Abort _ -> votes.abort(parts, false);
-        case Decision.Unknown _ -> CompletableFuture.completedFuture(null);
+        case Decision.Commit(var reply) -> client.commit(parts, reply);
+        case Decision.Abort _ -> client.abort(parts, false);
+        case Decision.Unknown _ -> client == votes ? resolve(parts, patientVotes) : CompletableFuture.completedFuture(null);
       };
       return finished;
     });

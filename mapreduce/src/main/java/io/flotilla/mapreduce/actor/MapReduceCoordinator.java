@@ -73,7 +73,8 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
 
   private record Pending(long requestId, Asked asked, long sinceNanos) {}
 
-  private static final Duration META_LIMIT = Duration.ofSeconds(3);
+  /** Only for a request that a restart of the replica has lost. It must outlast a slow write, or no epoch would ever begin. */
+  private static final Duration META_LIMIT = Duration.ofSeconds(15);
 
   /** Restarting is safe, because the actor can always begin a new epoch. */
   static final SupervisorStrategy RESTARTS =
