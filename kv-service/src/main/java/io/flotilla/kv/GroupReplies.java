@@ -21,7 +21,14 @@ public final class GroupReplies {
           "Write MutateRow", "Read ReadRows", "KvQuery ReadRows")
       .map(request -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + request))).toList();
 
+  private static final byte[] FAILED = KvResult.CODEC.encode(new KvReply.Failed());
+
   private GroupReplies() {}
+
+  /** Whether the state machine has thrown an exception at the write. */
+  public static boolean isException(byte[] result) {
+    return Arrays.equals(result, FAILED);
+  }
 
   /** Whether the group has refused a command because of its level. */
   public static boolean needsUpgrade(GroupReply reply) {

@@ -2,6 +2,7 @@ package io.flotilla.cluster.client;
 
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * A command or a query for the state machine of a group.
@@ -9,9 +10,17 @@ import java.time.Duration;
  * @param payload the bytes for the state machine
  * @param limit the time limit of the request
  * @param waitsForRoom whether to retry until the time limit if the group is overloaded. Otherwise the request fails at once
+ * @param reportsException whether a result says that the command has thrown an exception. Only the leader's reply counts then,
+ *     because the cause may be on this node. Otherwise the caller would retry a command that the other replicas have applied
  */
-public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration limit, boolean waitsForRoom) {
+public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration limit, boolean waitsForRoom,
+    Predicate<byte[]> reportsException) {
   private static final long MAX_BACKGROUND_WAIT_MILLIS = 1000;
+
+  /** For a state machine that does not turn exceptions into results. */
+  public GroupRequest(String groupId, Kind kind, byte[] payload, Duration limit, boolean waitsForRoom) {
+    this(groupId, kind, payload, limit, waitsForRoom, _ -> false);
+  }
 
   /** The kind of a request. */
   public enum Kind {

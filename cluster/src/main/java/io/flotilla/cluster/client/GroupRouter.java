@@ -326,7 +326,10 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     if (!Request.AnswerEarly.isEarly(reply)) {
       onReply(reply, false);
     } else if (reply instanceof Reply.Applied(long replyId, long index, byte[] result)) {
-      onReply(new Reply.Applied(Request.AnswerEarly.flip(replyId), index, result), true);
+      Attempt attempt = attempts.get(Request.AnswerEarly.flip(replyId));
+      if (attempt != null && !attempt.pending.request.reportsException().test(result)) {
+        onReply(new Reply.Applied(Request.AnswerEarly.flip(replyId), index, result), true);
+      }
     }
   }
 

@@ -133,7 +133,7 @@ public final class MachineClient {
       return send(kind, MachineCommand.CODEC.encode(command), limit);
     }
     byte[] guarded = MachineCommand.CODEC.encode(new Guarded(viewVersion(), maxSessionBytes, command));
-    return groups.send(new GroupRequest(groupId, kind, guarded, limit, false)).thenCompose(reply ->
+    return groups.send(requestOf(kind, guarded, limit)).thenCompose(reply ->
         reply instanceof GroupReply.Answered(var bytes) && Arrays.equals(bytes, MALFORMED)
             ? send(kind, MachineCommand.CODEC.encode(command), limit)
             : CompletableFuture.completedFuture(resultOf(reply, guarded, limit)));
@@ -146,7 +146,11 @@ public final class MachineClient {
   }
 
   private CompletionStage<Result> send(GroupRequest.Kind kind, byte[] payload, Duration limit) {
-    return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> resultOf(reply, payload, limit));
+    return groups.send(requestOf(kind, payload, limit)).thenApply(reply -> resultOf(reply, payload, limit));
+  }
+
+  private GroupRequest requestOf(GroupRequest.Kind kind, byte[] payload, Duration limit) {
+    return new GroupRequest(groupId, kind, payload, limit, false, MachineSessions::isException);
   }
 
   Result resultOf(GroupReply reply, byte[] payload, Duration limit) {

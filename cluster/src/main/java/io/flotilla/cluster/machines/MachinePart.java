@@ -90,7 +90,7 @@ public final class MachinePart implements BackupPart {
 
   private CompletionStage<CopyReply> send(GroupRequest.Kind kind, byte[] payload) {
     return node.groups().send(new GroupRequest(groupId, kind, SectionedStateMachine.tagged(CopyProtocol.TAG, payload),
-        LIMIT, true))
+        LIMIT, true, result -> CopyReply.CODEC.decodeTrusted(result) instanceof CopyProtocol.CopyRefused))
         .thenApply(reply -> switch (reply) {
           case GroupReply.Answered(var bytes) -> accepted(CopyReply.CODEC.decodeTrusted(bytes));
           case GroupReply.NotApplied(var reason) when reason == GroupReply.Reason.STATE_FULL ->

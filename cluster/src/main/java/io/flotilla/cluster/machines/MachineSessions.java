@@ -115,9 +115,13 @@ final class MachineSessions {
   }
 
   private static long paddingOf(byte[] reply) {
+    return isException(reply) ? EXCEPTION_BYTES - reply.length : 0;
+  }
+
+  /** Whether these bytes are a {@link MachineReply.Threw}. */
+  static boolean isException(byte[] reply) {
     int prefix = EMPTY_EXCEPTION.length - 1;
-    boolean isException = reply.length > prefix && Arrays.equals(reply, 0, prefix, EMPTY_EXCEPTION, 0, prefix);
-    return isException ? EXCEPTION_BYTES - reply.length : 0;
+    return reply.length > prefix && Arrays.equals(reply, 0, prefix, EMPTY_EXCEPTION, 0, prefix);
   }
 
   /** The oldest session ends after this time. {@code Long.MAX_VALUE} if there is none. */

@@ -97,6 +97,6 @@ final class VersionGate implements GroupClient {
   }
 
   private CompletionStage<GroupReply> forward(Kind kind, byte[] payload, long endNanos) {
-    return groups.send(new GroupRequest(groupId, kind, payload, time.until(endNanos), false));
+    return groups.send(new GroupRequest(groupId, kind, payload, time.until(endNanos), false, MachineSessions::isException));
   }
 }

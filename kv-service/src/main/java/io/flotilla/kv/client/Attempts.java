@@ -130,7 +130,7 @@ final class Attempts {
 
   private CompletionStage<KvResult> send(String group, GroupRequest.Kind kind, byte[] bytes) {
     groups = List.of(group);
-    GroupRequest sent = new GroupRequest(group, kind, bytes, context.limit(), context.waitsForRoom());
+    GroupRequest sent = new GroupRequest(group, kind, bytes, context.limit(), context.waitsForRoom(), GroupReplies::isException);
     return context.groups().send(sent).thenApply(answer -> hasOtherCopies && answer instanceof GroupReply.TooLarge
         ? new KvReply.OutcomeUnknown() : GroupReplies.resultOf(sent, answer));
   }
