@@ -9,7 +9,8 @@ paths:
     get:
       operationId: checkLiveness
       tags: [operations]
-      summary: Check that the process runs
+      summary: Check that the node needs no restart
+      description: The status is 503 if a state machine has hung for 60 stall timeouts, and the disk has not.
       security: []
       responses:
         '200':

@@ -210,7 +210,7 @@ final class TestServer implements AutoCloseable {
         FakeChecks.routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
         new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
-        new OperationsRoutes(cluster, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
+        new OperationsRoutes(cluster, Optional::empty, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
     return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins),

@@ -118,7 +118,8 @@ final class NodeWiring {
 
     SpaceReclaimer.of(node).orElseThrow().start();
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
-    operations = new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges);
+    operations = new OperationsRoutes(running.admin(), NodeHealth.of(node)::whyNotAlive, core::whyNotReady, node.admission(),
+        metrics, gauges);
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     SlowRequestMetrics.bindTo(metrics, NodeHealth.requestsOf(node));

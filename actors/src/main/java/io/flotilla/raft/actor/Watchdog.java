@@ -15,6 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Watchdog {
   private static final int TICKS_PER_ELECTION_TIMEOUT = 4;
   private static final int MIN_TICKS_PER_STALL = 10;
+  /** Five minutes by default. A restart also interrupts the node's other groups, so a slow command must not cause one. */
+  private static final int STALLS_UNTIL_HUNG = 60;
 
   private final String node;
   private final RaftClock clock;
@@ -61,6 +63,18 @@ public final class Watchdog {
   /** The parts that were stalled at the latest tick. */
   public List<WatchedPart> stalledParts() {
     return parts.stream().filter(part -> part.health() == Health.STALLED).toList();
+  }
+
+  /**
+   * A state machine that has been stalled for so long that only a restart may help. None counts during or just after a stall
+   * of the disk: the machine may wait for it, and a restart would hang too.
+   */
+  public Optional<WatchedPart> hungMachine() {
+    if (disk.sinceStall().filter(time -> time.compareTo(stallTimeout) < 0).isPresent()) {
+      return Optional.empty();
+    }
+    Duration limit = stallTimeout.multipliedBy(STALLS_UNTIL_HUNG);
+    return parts.stream().filter(part -> part.kind() == WatchedPart.Kind.STATE_MACHINE && part.isStalledFor(limit)).findFirst();
   }
 
   /** The time for which the oldest unfinished operation of a disk has waited at least. */

@@ -56,11 +56,12 @@ public final class WatchedPart {
   private volatile Health health = Health.PROMPT;
   private volatile Optional<Long> stalledNanos = Optional.empty();
   private volatile Optional<Supplier<CompletionStage<?>>> probe = Optional.empty();
+  /** The age of the oldest operation while the part is stalled, and otherwise 0. */
+  private volatile long waitedNanos;
   // Only the watchdog's tick uses these.
   private CompletableFuture<?> latestProbe = CompletableFuture.completedFuture(null);
   private long probedNanos;
   private long slowUntilNanos;
-  private long waitedNanos;
 
   WatchedPart(Kind kind, String name, Optional<String> groupId, Duration stallTimeout, LongSupplier clock,
       Consumer<WatchedPart> onClose) {
@@ -93,6 +94,10 @@ public final class WatchedPart {
   /** The time since the last tick at which the part was stalled. Empty if it never was. */
   public Optional<Duration> sinceStall() {
     return stalledNanos.map(nanos -> Duration.ofNanos(clock.getAsLong() - nanos));
+  }
+
+  boolean isStalledFor(Duration time) {
+    return waitedNanos > time.toNanos();
   }
 
   public Operation begin() {

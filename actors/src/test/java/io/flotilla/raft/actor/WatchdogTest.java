@@ -58,6 +58,26 @@ class WatchdogTest {
   }
 
   @Test
+  void aStateMachineIsHungAfterMinutesUnlessTheDiskExplainsIt() {
+    WatchedPart machine = watchdog.watchMachineOf("g1");
+    try (var _ = machine.begin()) {
+      healthAfter(290_000);
+      assertThat(watchdog.hungMachine()).isEmpty();
+      healthAfter(20_000);
+      assertThat(watchdog.hungMachine()).contains(machine);
+
+      try (var _ = disk.begin()) {
+        healthAfter(400_000);
+        assertThat(watchdog.hungMachine()).isEmpty();
+      }
+      healthAfter(1_000);
+      assertThat(watchdog.hungMachine()).isEmpty();
+    }
+    healthAfter(10_000);
+    assertThat(watchdog.hungMachine()).isEmpty();
+  }
+
+  @Test
   void aLongOperationThatProgressesIsPrompt() {
     try (WatchedPart.Operation batch = disk.begin()) {
       for (int step = 0; step < 10; step++) {

@@ -92,6 +92,11 @@ public final class NodeHealth implements ClusterHealth {
     return List.copyOf(found);
   }
 
+  /** Why the node should be restarted. All probes of liveness fail with it. */
+  public Optional<String> whyNotAlive() {
+    return watchdog.hungMachine().map(machine -> machine.name() + " hangs; restart the node");
+  }
+
   private static NodeCondition.Kind kindOf(WatchedPart stalled) {
     return switch (stalled.kind()) {
       case DISK -> NodeCondition.Kind.STALLED_DISK;

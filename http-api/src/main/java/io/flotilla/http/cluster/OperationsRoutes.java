@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +28,7 @@ public final class OperationsRoutes {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=UTF-8";
 
   private final ClusterAdmin admin;
+  private final Supplier<Optional<String>> whyNotAlive;
   private final Supplier<List<String>> whyNotReady;
   private final ClientAdmission admission;
   private final PrometheusMeterRegistry registry;
@@ -34,9 +36,10 @@ public final class OperationsRoutes {
   private final GaugeRefresh refresh;
 
   /** {@code whyNotReady} and {@code refresh} ask the node's services. */
-  public OperationsRoutes(ClusterAdmin admin, Supplier<List<String>> whyNotReady, ClientAdmission admission,
-      PrometheusMeterRegistry registry, GaugeRefresh refresh) {
+  public OperationsRoutes(ClusterAdmin admin, Supplier<Optional<String>> whyNotAlive, Supplier<List<String>> whyNotReady,
+      ClientAdmission admission, PrometheusMeterRegistry registry, GaugeRefresh refresh) {
     this.admin = admin;
+    this.whyNotAlive = whyNotAlive;
     this.whyNotReady = whyNotReady;
     this.admission = admission;
     this.registry = registry;
@@ -54,7 +57,8 @@ public final class OperationsRoutes {
 
   private CompletionStage<Response> livez(Call call) {
     call.query();
-    return CompletableFuture.completedFuture(status("alive"));
+    return CompletableFuture.completedFuture(
+        whyNotAlive.get().map(reason -> Answers.problem(Problem.unavailable(reason, 1))).orElseGet(() -> status("alive")));
   }
 
   private ClusterAdmin.Readiness forTraffic(ClusterAdmin.Readiness readiness) {

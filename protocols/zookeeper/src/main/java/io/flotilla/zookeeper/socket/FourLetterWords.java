@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ public final class FourLetterWords {
   private final String nodeId;
   private final String version;
   private final Supplier<CompletionStage<Optional<ServerState>>> state;
+  private final BooleanSupplier isAlive;
 
   /** The node and its program. Clients read the protocol's version from what precedes Flotilla's. */
   public record Server(String nodeId, String programVersion, Instant buildTime) {}
@@ -42,12 +44,14 @@ public final class FourLetterWords {
    * Creates the answers of one node.
    *
    * @param state empty while the node is stalled, or the tree has no leader that answers
+   * @param isAlive false if the node should be restarted
    */
   public FourLetterWords(PortSettings port, GatewaySettings gateway, Server server,
-      Supplier<CompletionStage<Optional<ServerState>>> state) {
+      Supplier<CompletionStage<Optional<ServerState>>> state, BooleanSupplier isAlive) {
     this.port = port;
     this.gateway = gateway;
     this.state = state;
+    this.isAlive = isAlive;
     nodeId = server.nodeId();
     // Metricbeat crashes on a version without a date.
     version = "3.9.0-flotilla-%s, built on %s".formatted(server.programVersion(), BUILD_TIME.format(server.buildTime()));
@@ -57,7 +61,7 @@ public final class FourLetterWords {
   Optional<CompletionStage<String>> answer(int firstBytes, Supplier<PortStatus> status) {
     String word = new String(ByteBuffer.allocate(Integer.BYTES).putInt(firstBytes).array(), StandardCharsets.ISO_8859_1);
     return switch (word) {
-      case "ruok" -> now("imok");
+      case "ruok" -> now(isAlive.getAsBoolean() ? "imok" : ""); // ZooKeeper is silent when it is not ok.
       case "envi" -> now(environment());
       case "conf" -> now(configuration());
       case "isro" -> Optional.of(state.get().thenApply(found -> found.isPresent() ? "rw" : "null"));
