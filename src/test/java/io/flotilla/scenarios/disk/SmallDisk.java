@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A small file system in a Linux mount namespace. It disappears with its processes, even if the tests are killed. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private static final int BLOCK_BYTES = 64 << 10;
 
   private final Process holder;
@@ -22,7 +22,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Skips the test if this user cannot mount. */
-  static SmallDisk mount(Path folder, int mebibytes) throws IOException {
+  public static SmallDisk mount(Path folder, int mebibytes) throws IOException {
     String script = "exec unshare -rm sh -c 'mount -t tmpfs -o size=%dm none \"$0\" && echo mounted && exec cat' \"$0\""
         .formatted(mebibytes);
     Process holder = new ProcessBuilder("sh", "-c", script, Files.createDirectory(folder).toString())
@@ -33,16 +33,16 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** A shell command that runs the shell's arguments where the disk is mounted. */
-  String enter() {
+  public String enter() {
     return "exec nsenter --target %d --user --mount --preserve-credentials \"$@\"".formatted(holder.pid());
   }
 
-  long freeBytes() {
+  public long freeBytes() {
     return root.toFile().getUsableSpace();
   }
 
   /** Takes space, as another program would. */
-  void occupy(long bytes) throws IOException {
+  public void occupy(long bytes) throws IOException {
     try (OutputStream out = Files.newOutputStream(root.resolve("hog"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       for (long left = bytes; left > 0; left -= BLOCK_BYTES) {
         out.write(new byte[BLOCK_BYTES]);

@@ -68,6 +68,7 @@ class EtcdAccessTest {
     try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on")) {
       String admin = cluster.flotilla("access add root --admin --token").out().strip();
       String reader = cluster.flotilla("access add cron --read etcd://a --token").out().strip();
+      String operator = cluster.flotilla("access add ops --operate --token").out().strip();
       String writer = cluster.flotilla("access add app --write etcd:// --token").out().strip();
 
       Cli.Result result = EtcdPrograms.script(folder, cluster.url("n1"), """
@@ -81,19 +82,22 @@ class EtcdAccessTest {
           etcdctl --user "app:$writer" snapshot save a.db 2>&1 | tail -n 1 | grep -o 'permission denied'
           etcdctl --user "root:$admin" snapshot save a.db 2> /dev/null
           status "%s" /v3/maintenance/defragment -d '{}'
+          status "$writer" /v3/maintenance/defragment -d '{}'
+          status "%s" /v3/maintenance/defragment -d '{}'
           for _ in {1..25}; do status wrong /v3/kv/range -d '{"key":"YQ=="}'; done | sort -u
           status "$writer" /v3/kv/range -d '{"key":"YQ=="}'
-          """.formatted(admin, writer, reader));
+          """.formatted(admin, writer, reader, operator));
 
-      assertThat(result.out().lines()).as(result.err())
-          .containsExactly("401", "403", "403", "200", "permission denied", "Snapshot saved at a.db", "200", "401", "429", "200");
+      assertThat(result.out().lines()).as(result.err()).containsExactly(
+          "401", "403", "403", "200", "permission denied", "Snapshot saved at a.db", "403", "200", "200", "401", "429", "200");
       Path file = cluster.nodes().folder().resolve("logs/n1.log");
       Await.until("the last refusal is logged", () -> Files.readString(file).contains("\"status\":429"));
       String log = Files.readString(file).replaceAll("\"token\":\"[^\"]*\",", "").replace('"', '\'');
       assertThat(log).doesNotContain(admin, writer).contains(
           "'address':'127.0.0.1','name':'root','request':'/etcdserverpb.Maintenance/Snapshot','status':200",
           "'name':'app','request':'/etcdserverpb.Maintenance/Snapshot','status':403",
-          "'name':'cron','request':'/etcdserverpb.Maintenance/Defragment','status':200",
+          "'name':'cron','request':'/etcdserverpb.Maintenance/Defragment','status':403",
+          "'name':'ops','request':'/etcdserverpb.Maintenance/Defragment','status':200",
           "'name':'','request':'/etcdserverpb.KV/Range','status':429");
     }
   }

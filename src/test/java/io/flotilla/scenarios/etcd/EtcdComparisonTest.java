@@ -274,9 +274,6 @@ class EtcdComparisonTest {
     if (theirs.path("status").asInt() == 412) {
       ((ObjectNode) theirs).put("status", 400); // As since etcd 3.5.
     }
-    if (json.contains("serializable")) { // Such a read may miss the latest write.
-      flotilla.nodes().awaitCaughtUp(EtcdGroup.ID, follower);
-    }
     JsonNode ours = withoutChance(method, inJson ? ourJson.call(method, json) : first(ourGrpc, method, json));
     assertThat(ours).as("at revision %d, %s %s", revision, method, json).isEqualTo(theirs);
     revision = Math.max(revision, ours.path("header").path("revision").asLong());

@@ -4,16 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.embedded.FlotillaNode;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.gateway.Replicas;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.RoleReason;
+import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import io.flotilla.scenarios.disk.FreezableDisk;
+import io.flotilla.scenarios.disk.SmallDisk;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -24,6 +31,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,6 +167,89 @@ class SickNodeTest {
       awaitProbe("/health", "200");
       assertThat(etcd.call(Method.ALARM, "{}").path("alarms")).isEmpty();
       assertThat(etcd.call(Method.ALARM, disarm).has("header")).isTrue();
+    }
+  }
+
+  /** From version 3.5 on, etcdctl's check of health also reads the list of alarms. */
+  @Test
+  void oneFullDiskLeavesTheOtherNodesHealthy() throws Exception {
+    EtcdPrograms.assumeEtcd();
+    int healthyPort = LocalCluster.freePorts(1);
+    try (SmallDisk disk = SmallDisk.mount(folder.resolve("disk"), 300); GrpcClient full = new GrpcClient(etcdPort);
+        GrpcClient healthy = new GrpcClient(healthyPort)) {
+      NodeProcess n1 = addNode();
+      NodeProcess n2 = addNode();
+      NodeProcess n3 = addNode();
+      n1.startAfter(disk.enter(), "disk/n1", config() + ports());
+      n2.start("n2", config() + "flotilla.etcd.port = " + healthyPort);
+      n3.start("n3", config());
+      nodes.forEach(NodeProcess::awaitReady);
+
+      disk.occupy(disk.freeBytes() - (20 << 20));
+      Await.until("n1 has its alarm", () -> full.call(Method.ALARM, "{}").toString().contains("NOSPACE"));
+      awaitText(n2, "/v1/cluster", "full_disk");
+      Cli.Result result = EtcdPrograms.script(folder, "127.0.0.1:" + healthyPort, "etcdctl put a 1 && etcdctl endpoint health");
+      assertThat(result.status()).as(result.err()).isZero();
+      assertThat(healthy.call(Method.ALARM, "{}").path("alarms")).isEmpty();
+
+      n3.kill();
+      Await.until("n2 lists the alarm that now stops writes",
+          () -> healthy.call(Method.ALARM, "{}").path("alarms").toString().contains(Long.toString(N1)));
+    }
+  }
+
+  @Test
+  void aHungStateMachineFailsEachProbeOfLiveness() throws Exception {
+    int httpPort = LocalCluster.freePorts(2);
+    CountDownLatch release = new CountDownLatch(1);
+    Config config = ConfigFactory.parseString(ports() + """
+        flotilla { persistence.directory = "%s", http { enabled = on, port = %d }, remoting.port = %d, raft.stall-timeout = 1 s }
+        """.formatted(folder.resolve("data"), httpPort, httpPort + 1));
+    try (FlotillaNode node = FlotillaNode.builder(config).machine("hung", () -> new HangingMachine(release))
+        .startTimeout(Await.LIMIT).start(); NodeProcess rest = new NodeProcess(folder, "n1", httpPort)) {
+      try {
+        node.awaitReady(Await.LIMIT);
+        var _ = node.group("hung").propose(new byte[1]);
+        Await.until("the machine is stalled", () -> rest.send("GET", "/readyz", "").body().contains("hung_1 is stalled"));
+
+        Await.until("the node is not alive", () -> rest.send("GET", "/livez", "").statusCode() == 503);
+        assertThat(rest.send("GET", "/livez", "").body()).contains("the state machine of hung_1 hangs");
+        assertThat(probe("/livez")).startsWith("503").contains("hung_1 hangs");
+        assertThat(ask("ruok")).isEmpty();
+      } finally {
+        release.countDown();
+      }
+      rest.expect("GET", "/livez", "");
+    }
+  }
+
+  private record HangingMachine(CountDownLatch release) implements StateMachine {
+    @Override
+    public byte[] apply(long index, long timeMillis, byte[] command) {
+      try {
+        release.await();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+      return command;
+    }
+
+    @Override
+    public Optional<byte[]> query(byte[] query) {
+      return Optional.of(query);
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      return _ -> { };
+    }
+
+    @Override
+    public void restore(InputStream content) {}
+
+    @Override
+    public long sizeBytes() {
+      return 0;
     }
   }
 

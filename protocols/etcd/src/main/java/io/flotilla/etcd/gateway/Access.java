@@ -32,7 +32,7 @@ public final class Access {
   public record Rights(List<KeySpan> readable, List<KeySpan> writable) {
     static final Rights ALL = new Rights(List.of(KeySpan.ALL), List.of(KeySpan.ALL));
 
-    private static Rights of(Permissions permissions) {
+    static Rights of(Permissions permissions) {
       return permissions.admin()
           ? ALL
           : new Rights(spansOf(Stream.concat(permissions.read().stream(), permissions.write().stream())),

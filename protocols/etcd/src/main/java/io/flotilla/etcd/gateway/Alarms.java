@@ -1,11 +1,13 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.check.CheckVerdict;
 import io.flotilla.cluster.check.LastCheck;
 import io.flotilla.cluster.check.RecentChecks;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.node.NodeHealth;
-import io.flotilla.etcd.wire.ClusterMessages.AlarmMember;
+import io.flotilla.etcd.wire.ClusterMessages.AlarmType;
+import io.flotilla.raft.actor.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,10 +33,19 @@ final class Alarms {
     return lastVerdict().thenApply(verdict -> new MemberAlarms(self, conditions, verdict));
   }
 
-  CompletionStage<List<AlarmMember>> ofAll() {
-    return NodeHealth.of(replicas.node()).survey(replicas.members()).thenCombine(lastVerdict(), (conditions, verdict) ->
-        conditions.keySet().stream().sorted().flatMap(id -> new MemberAlarms(id, conditions.get(id), verdict).types().stream()
-            .map(type -> new AlarmMember(Replicas.memberIdOf(id), type))).toList());
+  CompletionStage<GroupAlarms> ofAll() {
+    return NodeHealth.of(replicas.node()).survey(replicas.members())
+        .thenCombine(lastVerdict(), (conditions, verdict) ->
+            conditions.keySet().stream().sorted().map(id -> new MemberAlarms(id, conditions.get(id), verdict)).toList())
+        .thenCompose(members -> replicasIfAnyIsFull(members).thenApply(running -> new GroupAlarms(members, running)));
+  }
+
+  private CompletionStage<List<ReplicaStatus>> replicasIfAnyIsFull(List<MemberAlarms> members) {
+    if (members.stream().noneMatch(member -> member.types().contains(AlarmType.NOSPACE))) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    return Asks.gather(members.stream().map(member -> replicas.statusOf(member.nodeId())))
+        .thenApply(answers -> answers.stream().flatMap(Optional::stream).filter(ReplicaStatus::isRunning).toList());
   }
 
   private CompletionStage<Optional<CheckVerdict>> lastVerdict() {

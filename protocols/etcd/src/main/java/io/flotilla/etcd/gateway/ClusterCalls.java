@@ -1,5 +1,6 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.store.EtcdQuery.GetMembers;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** The services Cluster, Maintenance, Auth and Health. As in etcd, most of their calls are answered even without a majority. */
@@ -57,7 +59,8 @@ final class ClusterCalls {
   CompletionStage<Body> members(MemberListRequest request) {
     return context.pages.ask(new GetMembers(), request.linearizable() ? Kind.QUERY : Kind.STALE_QUERY).thenApply(reply -> {
       Members known = (Members) reply;
-      SortedMap<String, String> addresses = node.directory().latest().addresses();
+      SortedMap<String, String> addresses = new TreeMap<>(node.directory().latest().addresses());
+      addresses.values().removeIf(Contact::isUnknown); // In a copy of a cluster, their URLs lead to the original.
       List<Member> members = known.in(addresses.keySet()).entrySet().stream()
           .map(member -> memberOf(member.getKey(), member.getValue(), addresses.get(member.getKey()))).toList();
       return Body.of(new MemberListResponse(context.header(known.revision()), members));
@@ -76,7 +79,7 @@ final class ClusterCalls {
   }
 
   private CompletionStage<Body> statusWith(List<AlarmType> alarms) {
-    return context.pages.state(Kind.STALE_QUERY).thenCombine(context.leadership.refresh(context.self), (state, replica) -> {
+    return context.pages.serializableState().thenCombine(context.leadership.refresh(context.self), (state, replica) -> {
       long leader = replica.flatMap(ReplicaStatus::leaderId).map(peer -> Replicas.memberIdOf(peer.node())).orElse(0L);
       long sizeBytes = Math.max(1, state.usage().storedBytes()); // etcdctl 3.6 divides by it.
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
@@ -105,11 +108,11 @@ final class ClusterCalls {
     return context.self.adopt(context.alarms.ofAll()).thenCombine(header(), (alarms, header) -> {
       if (request.action() == AlarmAction.DEACTIVATE) {
         EtcdError refusal = request.alarm() == AlarmType.CORRUPT ? STILL_CORRUPT : STILL_FULL;
-        refusal.unless(!alarms.contains(new AlarmMember(request.memberId(), request.alarm())));
+        refusal.unless(!alarms.all().contains(new AlarmMember(request.memberId(), request.alarm())));
         return Body.of(new AlarmResponse(header, List.of()));
       }
-      return Body.of(new AlarmResponse(header,
-          alarms.stream().filter(found -> request.alarm() == AlarmType.NONE || request.alarm() == found.alarm()).toList()));
+      return Body.of(new AlarmResponse(header, alarms.listedAt(node.self().id()).stream()
+          .filter(found -> request.alarm() == AlarmType.NONE || request.alarm() == found.alarm()).toList()));
     });
   }
 
@@ -153,6 +156,6 @@ final class ClusterCalls {
   }
 
   private CompletionStage<Optional<ResponseHeader>> header() {
-    return context.pages.state(Kind.STALE_QUERY).thenApply(state -> context.header(state.revision()));
+    return context.pages.serializableState().thenApply(state -> context.header(state.revision()));
   }
 }

@@ -1,6 +1,5 @@
 package io.flotilla.etcd.gateway;
 
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdQuery.Evaluate;
@@ -112,7 +111,7 @@ final class GatewayContext {
 
   /** Decides the conditions of a transaction that only reads, at any replica. */
   CompletionStage<Outcome.Executed> evaluateLocally(Transaction transaction) {
-    return pages.ask(new Evaluate(transaction, Bounds.USUAL), GroupRequest.Kind.STALE_QUERY).thenApply(Outcome.Executed.class::cast);
+    return pages.askSerializably(new Evaluate(transaction, Bounds.USUAL)).thenApply(Outcome.Executed.class::cast);
   }
 
   boolean isStopping() {

@@ -46,7 +46,7 @@ final class KeyHash {
   /** 0 stands for the replica's latest revision. */
   CompletionStage<Body> upTo(long wanted) {
     NO_REPLICA.unless(context.replicas.members().contains(node) && !PeerId.isWitness(node));
-    return ask(new EtcdQuery.GetState()).thenApply(EtcdReply.State.class::cast).thenCompose(state -> {
+    return ownState().thenCompose(state -> {
       long revision = wanted > 0 ? wanted : state.revision();
       EtcdError.FUTURE_REVISION.unless(revision <= state.revision());
       EtcdError.COMPACTED.unless(revision >= state.floor());
@@ -55,6 +55,11 @@ final class KeyHash {
           .thenCompose(_ -> addKeys(scanAt(revision).withValues(false)))
           .thenApply(_ -> Body.of(new HashKvResponse(context.header(state.revision()), checksum.getValue(), state.floor(), revision)));
     });
+  }
+
+  /** The serializable read lets the replica catch up with this node's writes. Otherwise their revisions would be in its future. */
+  private CompletionStage<EtcdReply.State> ownState() {
+    return context.pages.serializableState().thenCompose(_ -> ask(new EtcdQuery.GetState())).thenApply(EtcdReply.State.class::cast);
   }
 
   private static Scan scanAt(long revision) {

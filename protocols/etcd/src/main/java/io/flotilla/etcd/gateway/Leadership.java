@@ -37,6 +37,11 @@ final class Leadership {
     return isLost;
   }
 
+  /** Whether the replica knew a leader when it was last asked. */
+  boolean knowsLeader() {
+    return hasSeenLeader && leaderlessSinceNanos.isEmpty();
+  }
+
   /** Any thread may call this. */
   boolean hasSeenLeader() {
     return hasSeenLeader;

@@ -61,7 +61,7 @@ final class MaintenanceCalls {
 
   /** Finishes the latest compaction, and frees its space. As in etcd, that concerns only this node's disk. */
   CompletionStage<Body> defragment(Call call) {
-    context.access.admitOperator(call, _ -> true); // Released versions allow it to any user, so it is only audited.
+    context.access.admitOperator(call, permissions -> permissions.operate() || Access.Rights.of(permissions).mayWriteAll());
     return sweepNow(call).thenCompose(state -> reclaim().thenApply(reply -> switch (reply) {
       case AdminReply.Done _ -> context.done(state.revision());
       case AdminReply.Conflict(String detail) -> throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, detail).exception();

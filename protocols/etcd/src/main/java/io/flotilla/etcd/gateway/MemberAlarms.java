@@ -26,7 +26,8 @@ record MemberAlarms(String nodeId, List<NodeCondition> conditions, Optional<Chec
         || lastVerdict.filter(verdict -> verdict.minority().contains(nodeId)).isPresent();
   }
 
-  private boolean areAllSuspect() {
+  /** Whether the replicas differ, and no majority agrees. */
+  boolean areAllSuspect() {
     return lastVerdict.filter(verdict -> verdict.outcome() == CheckVerdict.Outcome.DIFFERENT && verdict.minority().isEmpty()).isPresent();
   }
 }

@@ -40,6 +40,7 @@ final class Pages {
 
   private final EtcdGroup group;
   private final Leadership leadership;
+  private final SerializableReads serializable;
   private final Self self;
   private final Pacer pacer;
   private final IntSupplier level;
@@ -50,6 +51,7 @@ final class Pages {
   Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, IntSupplier level) {
     this.group = group;
     this.leadership = leadership;
+    this.serializable = new SerializableReads(group, leadership, self);
     this.self = self;
     this.pacer = pacer;
     this.level = level;
@@ -68,6 +70,15 @@ final class Pages {
     return self.adopt(group.state(kind));
   }
 
+  /** A query that needs no majority: see {@link SerializableReads}. */
+  CompletionStage<EtcdReply> askSerializably(EtcdQuery query) {
+    return serializable.ask(query);
+  }
+
+  CompletionStage<State> serializableState() {
+    return askSerializably(new EtcdQuery.GetState()).thenApply(State.class::cast);
+  }
+
   /** The state once the sweep has reached this floor. */
   CompletionStage<State> awaitSweep(Call call, long floor) {
     call.requireOpen();
@@ -76,27 +87,26 @@ final class Pages {
         : self.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, floor)));
   }
 
-  /** With {@code maybeStale}, any replica answers, even without a majority. */
+  /** With {@code maybeStale}, the scan is serializable. */
   CompletionStage<Scanned> scan(Call call, Scan scan, boolean maybeStale) {
-    return withinMemory(call, () -> ask(scan, kindOf(scan, maybeStale))).thenApply(Scanned.class::cast);
+    return withinMemory(call, () -> askForPage(scan, scan, maybeStale)).thenApply(Scanned.class::cast);
   }
 
   /** The same for a page that the caller drops at once. It needs no room, so calls that hold a page never wait for each other. */
   CompletionStage<Scanned> survey(Call call, Scan scan, boolean maybeStale) {
     call.requireOpen();
-    return ask(scan, kindOf(scan, maybeStale)).thenApply(Scanned.class::cast);
+    return askForPage(scan, scan, maybeStale).thenApply(Scanned.class::cast);
   }
 
   /** Like {@link #scan}. A page that is only measured needs no room. */
   CompletionStage<Encoded> encoded(Call call, EncodedScan query, boolean maybeStale) {
-    Kind kind = kindOf(query.scan(), maybeStale);
     return withinMemory(call, () -> level.getAsInt() >= EncodedScan.LEVEL
-        ? ask(query, kind)
-        : ask(query.plain(), kind).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
+        ? askForPage(query, query.scan(), maybeStale)
+        : askForPage(query.plain(), query.scan(), maybeStale).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
   }
 
-  private Kind kindOf(Scan scan, boolean maybeStale) {
-    return maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition();
+  private CompletionStage<EtcdReply> askForPage(EtcdQuery query, Scan scan, boolean maybeStale) {
+    return maybeStale ? askSerializably(query) : ask(query, scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition());
   }
 
   /** A page at a position is the same at each replica that has reached it. So it needs no round, and depends on no clock. */
