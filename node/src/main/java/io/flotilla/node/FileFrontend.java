@@ -2,7 +2,7 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.Background;
-import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
@@ -12,6 +12,7 @@ import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.files.process.ChunkEraser;
@@ -104,7 +105,7 @@ final class FileFrontend implements ServiceFrontend {
     S3KeyClient keys = new S3KeyClient(node.groups(), new AccessClient(node.groups()));
     keys.follow(node.time());
     S3Access access = new S3Access(keys);
-    FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
+    FileService files = FileService.start(node, node.groups(), openPlatform(node), settings);
     objects = Optional.of(files.objects());
     S3Port port = openS3Port(files, access, new S3Metrics(metrics), node);
     return new Started(List.of(files, ChunkEraser.start(node, folder), access, port), routesOf(Optional.of(files), http),
@@ -137,9 +138,14 @@ final class FileFrontend implements ServiceFrontend {
     }
   }
 
-  private FilePlatform openPlatform(Contact self) {
-    SocketNetwork.Settings network =
-        new SocketNetwork.Settings(self.host(), chunkPort.host(), chunkPort.number(), chunkTls.map(TlsFiles::new), maxChunkConnections);
+  /** In a copy of a cluster, an announcement may still be that of the original's node, with its valid secret. */
+  private static String hostOf(ChunkPort port, ClusterView view) {
+    return view.addressOf(port.node()).map(address -> address.substring(0, address.lastIndexOf(':'))).orElse(port.host());
+  }
+
+  private FilePlatform openPlatform(NodeContext node) {
+    SocketNetwork.Settings network = new SocketNetwork.Settings(node.self().host(), chunkPort.host(), chunkPort.number(),
+        chunkTls.map(TlsFiles::new), maxChunkConnections, port -> hostOf(port, node.directory().latest()));
     ChunkFolder disk = openFolder();
     ProcessThreads threads = new ProcessThreads();
     try {

@@ -2,6 +2,7 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.ClientTime;
@@ -298,7 +299,8 @@ public final class RegistryAdmin implements ClusterAdmin {
     expected.addAll(hosted.failures().keySet());
     return Asks.gather(expected.stream().map(groupId -> status(self, groupId))).thenApply(statuses -> {
       SortedMap<String, String> reasons = new TreeMap<>();
-      expected.forEach(groupId -> reasons.put(groupId, "its replica on this node knows no leader"));
+      String noLeader = "its replica on this node knows no leader" + hintAtUnknownAddresses();
+      expected.forEach(groupId -> reasons.put(groupId, noLeader));
       SortedSet<String> withoutLeader = new TreeSet<>(expected);
       statuses.stream().flatMap(Optional::stream).filter(status -> status.leaderId().isPresent()).forEach(status -> {
         withoutLeader.remove(status.groupId());
@@ -318,10 +320,17 @@ public final class RegistryAdmin implements ClusterAdmin {
       boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();
       boolean knowsSomeLeaders = !withoutLeader.isEmpty() && withoutLeader.size() < expected.size();
       return new Readiness(expected.isEmpty() && !hosted.registered()
-          ? List.of("this node is not registered yet, because that needs a leader of the group meta")
+          ? List.of("this node is not registered yet, because that needs a leader of the group meta" + hintAtUnknownAddresses())
           : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList(),
           List.copyOf(withoutLeader), knowsSomeLeaders && !hasOwnFault, hosted.groupsToRepair(), false);
     });
+  }
+
+  private String hintAtUnknownAddresses() {
+    SortedMap<String, String> unknown = new TreeMap<>(directory.latest().addresses());
+    unknown.values().removeIf(address -> !Contact.isUnknown(address));
+    return unknown.isEmpty() ? "" : (". The cluster has moved or was copied, and this node has no address of %s. Start these nodes, "
+        + "or add them to flotilla.cluster.contacts").formatted(String.join(", ", unknown.keySet()));
   }
 
   private CompletionStage<AdminReply> transfer(String groupId, String leader, PeerId target) {

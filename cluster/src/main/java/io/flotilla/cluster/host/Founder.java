@@ -97,7 +97,7 @@ final class Founder {
     replicas.clearFailure(Registry.META);
     identity.remember(identity.record().foundedBy(founders, Reconciliation.founding(settings.self().id(), settings.founding())));
     replicas.startRecorded();
-    directory.publish(Views.remembered(directory.latest(), identity.record()));
+    identity.publishRemembered();
   }
 
   private void reportWaiting(SortedSet<String> withoutAnswer) {

@@ -62,6 +62,12 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   /** Asks for the origin of a node's data. It shows which cluster and which data folder are at an address. */
   public record GetOrigin(ActorRef<Origin> replyTo) implements Command {}
 
+  /** A node that is not registered reports its address. There is no reply, so it repeats this. */
+  @Since(Introduce.LEVEL)
+  public record Introduce(Contact node) implements Command {
+    static final int LEVEL = 6;
+  }
+
   /** Marks a replica of this node durably, and stops it. The reply follows when it has stopped. */
   @Since(HealthProtocol.LEVEL)
   public record QuarantineReplica(String groupId, PeerId replica, String reason, ActorRef<QuarantineOutcome> replyTo)
@@ -164,7 +170,6 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private final Settings settings;
   private final ClusterDirectory directory;
   private final NodeGate gate;
-  private final Set<String> configuredNodes;
   private final RegistryClient meta;
   private final RegistryLink registry;
   private final IdentityKeeper identity;
@@ -184,7 +189,6 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.settings = settings;
     this.directory = directory;
     this.gate = gate;
-    this.configuredNodes = directory.latest().addresses().keySet();
     this.meta = new RegistryClient(groups);
     this.registry = new RegistryLink(context, settings, meta);
     this.identity = new IdentityKeeper(context, settings, directory, actors, disk, gate);
@@ -214,7 +218,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private void start() {
     identity.remember(identity.record());
     replicas.startRecorded();
-    directory.publish(Views.remembered(directory.latest(), identity.record()));
+    identity.publishRemembered();
     identity.askNeighbours();
     timers.startTimerWithFixedDelay(AskNeighbours.INSTANCE, IdentityKeeper.NEIGHBOUR_ROUND);
     context.getSelf().tell(founder.isNeeded() ? AskOrigins.INSTANCE : Poll.INSTANCE);
@@ -226,7 +230,8 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       case AskOrigins _ -> founder.askOrigins();
       case OriginsReceived(var answers) -> onOriginsReceived(answers);
       case GetOrigin(var replyTo) -> replyTo.tell(new Origin(identity.record().folderId(), identity.record().founders()));
-      case AskNeighbours _ -> identity.askNeighbours();
+      case Introduce(var node) -> identity.onIntroduced(node);
+      case AskNeighbours _ -> onAskNeighbours();
       case NeighbourAnswered(var address, var origin) -> origin.ifPresent(known -> identity.onNeighbourAnswered(address, known));
       case LevelRead(var level) -> registration.onLevelRead(level);
       case Poll _ -> onPoll();
@@ -245,6 +250,13 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       case Told _ -> { }
     }
     return this;
+  }
+
+  private void onAskNeighbours() {
+    identity.askNeighbours();
+    if (!registration.isRegistered()) {
+      identity.introduce();
+    }
   }
 
   private void onOriginsReceived(Map<String, Origin> answers) {
@@ -286,7 +298,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   }
 
   private boolean hasWork() {
-    return registry.latest().groups().isEmpty() || !registration.isRegistered() || !unsettledGroups().isEmpty()
+    return registry.latest().groups().isEmpty() || registration.hasWork() || !unsettledGroups().isEmpty()
         || !replicas.plan().isEmpty();
   }
 
@@ -323,15 +335,15 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private void onRegistry(Registry news) {
     if (news.number() > registry.latest().number()) {
-      directory.publish(Views.registered(directory.latest(), configuredNodes, registry.latest(), news));
+      identity.publishRegistered(registry.latest(), news);
     }
     registry.onRead(news);
     identity.onRegistry(news);
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
       registry.tell(new RegistryCommand.Found(settings.founding(), identity.record().founders()));
     }
+    registration.maybeRegister();
     if (!registration.isRegistered()) {
-      registration.maybeRegister();
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     replicas.plan().forEach(replicas::carryOut);

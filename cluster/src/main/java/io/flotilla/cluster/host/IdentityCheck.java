@@ -74,6 +74,7 @@ final class IdentityCheck {
     addresses.addAll(view.addresses().values());
     rival().ifPresent(entry -> addresses.add(entry.address()));
     addresses.remove(self.address());
+    addresses.removeIf(Contact::isUnknown);
     return addresses;
   }
 

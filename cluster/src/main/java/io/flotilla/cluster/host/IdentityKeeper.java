@@ -6,9 +6,11 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.host.GroupManager.Command;
 import io.flotilla.cluster.host.GroupManager.GetOrigin;
+import io.flotilla.cluster.host.GroupManager.Introduce;
 import io.flotilla.cluster.host.GroupManager.NeighbourAnswered;
 import io.flotilla.cluster.host.GroupManager.Origin;
 import io.flotilla.cluster.host.GroupManager.Settings;
+import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.persistence.DurableRecord;
 import java.io.IOException;
@@ -40,6 +42,8 @@ final class IdentityKeeper {
   private final NodeGate gate;
   private final Neighbours neighbours = new Neighbours();
   private final IdentityCheck check;
+  private final SortedMap<String, String> configured;
+  private final FormerAddresses former;
   private NodeRecord record;
 
   IdentityKeeper(ActorContext<Command> context, Settings settings, ClusterDirectory directory, NodeActors actors, DurableRecord disk,
@@ -51,7 +55,44 @@ final class IdentityKeeper {
     this.disk = disk;
     this.gate = gate;
     this.record = disk.read().map(IdentityKeeper::decode).orElseGet(() -> NodeRecord.blank(settings.newFolderId()));
-    this.check = new IdentityCheck(self, directory.latest().addresses().values(), record, neighbours);
+    this.configured = directory.latest().addresses();
+    this.former = new FormerAddresses(self, configured, record.addresses());
+    this.check = new IdentityCheck(self, configured.values(), record, neighbours);
+  }
+
+  /** Publishes the view that the configuration and the record give. */
+  void publishRemembered() {
+    directory.publish(Views.introduced(Views.remembered(directory.latest(), record, former), self));
+    if (!former.isEmpty()) {
+      context.getLog().warn("{} and all its contacts have new addresses, so its data may be a copy. It uses no stored address",
+          self.id());
+    }
+  }
+
+  /** Publishes the view of a newer registry. */
+  void publishRegistered(Registry before, Registry now) {
+    directory.publish(Views.registered(directory.latest(), configured.keySet(), former, before, now));
+  }
+
+  /** Tells the configured nodes where this one is. They may have dropped its address, and need it to elect a leader of meta. */
+  void introduce() {
+    if (gate.folder().level() >= Introduce.LEVEL) {
+      configured.values().stream().filter(address -> !address.equals(self.address()) && gate.mayAsk(address))
+          .forEach(address -> actors.<Command>service(address, GroupManager.NAME).tell(new Introduce(self)));
+    }
+  }
+
+  void onIntroduced(Contact node) {
+    former.onIntroduced(node);
+    if (directory.latest().addressOf(node.id()).filter(Contact::isUnknown).isPresent()) {
+      directory.publish(Views.introduced(directory.latest(), node));
+    }
+  }
+
+  /** The registry's entries that may lead to the original of a copy. Nodes that have answered correct their own entries. */
+  List<NodeEntry> staleEntries(Registry registry) {
+    return former.entriesIn(registry).stream()
+        .filter(node -> directory.latest().addressOf(node.id()).filter(gate::isTrusted).isEmpty()).toList();
   }
 
   NodeRecord record() {
@@ -111,7 +152,10 @@ final class IdentityKeeper {
   }
 
   void onRegistry(Registry registry) {
-    rememberAddresses(registry);
+    former.onRegistry(registry);
+    if (former.isEmpty()) { // Otherwise a restart would not notice that the record has former addresses.
+      rememberAddresses(registry);
+    }
     neighbours.watch(check.addressesToAsk(directory.latest())).forEach(this::askNeighbour);
     maybeAdoptFounders();
     publish();

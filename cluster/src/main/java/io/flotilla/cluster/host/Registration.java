@@ -15,7 +15,10 @@ import io.flotilla.raft.PeerId;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** Enters this node's address and data folder into the registry, with the command that fits the cluster's level. */
+/**
+ * Enters this node's address and data folder into the registry, with the command that fits the cluster's level. It also
+ * removes the {@link FormerAddresses} from the registry. Otherwise a node that joins a copy would talk to the original.
+ */
 final class Registration {
   private final ActorContext<Command> context;
   private final Settings settings;
@@ -37,8 +40,12 @@ final class Registration {
     this.replicas = replicas;
   }
 
+  boolean hasWork() {
+    return !isRegistered() || !identity.staleEntries(registry.latest()).isEmpty();
+  }
+
   void maybeRegister() {
-    if (!isReadingLevel && identity.mayRegister()) {
+    if (!isReadingLevel && hasWork() && identity.mayRegister()) {
       isReadingLevel = true;
       context.pipeToSelf(levels.read(Registry.META), (level, failure) -> new LevelRead(failure == null ? level : Optional.empty()));
     }
@@ -47,22 +54,33 @@ final class Registration {
   /** The folder is raised before the node registers. Otherwise an older program could open it with newer data in it. */
   void onLevelRead(Optional<Integer> read) {
     isReadingLevel = false;
-    if (read.isEmpty() || isRegistered() || !identity.mayRegister()) {
+    if (read.isEmpty() || !identity.mayRegister()) {
       return;
     }
-    int level = read.get();
+    if (!isRegistered()) {
+      register(read.get());
+      return;
+    }
+    for (NodeEntry stale : identity.staleEntries(registry.latest())) {
+      enter(Contact.unknown(stale.id()), Optional.empty(), stale.zone(), stale.folderId(), read.get());
+    }
+  }
+
+  private void register(int level) {
     Contact self = settings.self();
     if (level == Level.FIRST && PeerId.isWitness(self.id())) {
       reportEarlyWitness();
       return;
     }
     replicas.clearFailure(Registry.META, RegistryStateMachine.WITNESS_NEEDS_UPGRADE);
-    RegistryCommand.RegisterNode node =
-        new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(),
-            identity.record().folderId());
     if (level <= Level.HIGHEST) {
       folder.raiseTo(level);
     }
+    enter(self, settings.http(), settings.zone(), identity.record().folderId(), level);
+  }
+
+  private void enter(Contact contact, Optional<String> http, String zone, String folderId, int level) {
+    var node = new RegistryCommand.RegisterNode(contact.id(), contact.host(), contact.port(), http, zone, folderId);
     registry.tell(level == Level.FIRST ? node : new RegistryCommand.JoinNode(node, Level.HIGHEST));
   }
 

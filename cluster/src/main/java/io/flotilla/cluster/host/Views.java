@@ -27,13 +27,21 @@ public final class Views {
   }
 
   /** Adds the nodes and groups of the node's record. Replicas may have moved since, so any node may be a member of these groups. */
-  static ClusterView remembered(ClusterView view, NodeRecord record) {
+  static ClusterView remembered(ClusterView view, NodeRecord record, FormerAddresses former) {
     SortedMap<String, String> addresses = new TreeMap<>(record.addresses());
+    addresses.replaceAll((id, stored) -> former.isUsable(id, stored) ? stored : Contact.unknown(id).address());
     addresses.putAll(view.addresses());
     SortedMap<String, SortedSet<String>> members = new TreeMap<>();
     Stream.concat(Stream.of(Registry.META), record.replicas().keySet().stream())
         .forEach(groupId -> members.put(groupId, new TreeSet<>(addresses.keySet())));
     return new ClusterView(0, members, addresses, view.shards());
+  }
+
+  /** Adds the node's address, if the view lists the node without one. */
+  static ClusterView introduced(ClusterView view, Contact node) {
+    SortedMap<String, String> addresses = new TreeMap<>(view.addresses());
+    addresses.replace(node.id(), Contact.unknown(node.id()).address(), node.address());
+    return new ClusterView(view.version(), view.members(), addresses, view.shards());
   }
 
   /**
@@ -42,7 +50,7 @@ public final class Views {
    *
    * @param before the registry that {@code view} was created from
    */
-  static ClusterView registered(ClusterView view, Set<String> configuredNodes, Registry before, Registry now) {
+  static ClusterView registered(ClusterView view, Set<String> configuredNodes, FormerAddresses former, Registry before, Registry now) {
     SortedMap<String, SortedSet<String>> members = new TreeMap<>(now.groups().isEmpty() ? view.members() : Map.of());
     // Includes replicas that are being added or removed. Asking one too many only costs a message.
     now.groups().values().forEach(group -> members.put(group.id(), new TreeSet<>(group.replicas().keySet())));
@@ -51,6 +59,8 @@ public final class Views {
       NodeEntry known = before.nodes().get(node.id());
       if (node.state() == NodeState.REMOVED) {
         addresses.remove(node.id());
+      } else if (!former.isUsable(node.id(), node.address())) {
+        addresses.putIfAbsent(node.id(), Contact.unknown(node.id()).address());
       } else if (configuredNodes.contains(node.id()) && (known == null || known.address().equals(node.address()))) {
         addresses.putIfAbsent(node.id(), node.address());
       } else {

@@ -30,6 +30,6 @@ public final class ClusterKryo extends RecordModule {
         HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class,
         GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class,
         VersionRaiser.GetCodeVersion.class, VersionRaiser.CodeVersion.class,
-        TopProtocol.GetBusiest.class, TopProtocol.Busiest.class);
+        TopProtocol.GetBusiest.class, TopProtocol.Busiest.class, GroupManager.Introduce.class);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
@@ -34,8 +35,15 @@ public final class SocketNetwork implements ChunkNetwork {
    * @param host the name at which other nodes reach it
    * @param port 0: any free port
    * @param maxConnections each has a thread and up to 320 KiB of heap, and may have a file and a connection to a successor
+   * @param hostOf the host at which to connect to another node's port
    */
-  public record Settings(String host, String bindHost, int port, Optional<TlsFiles> tls, int maxConnections) {}
+  public record Settings(String host, String bindHost, int port, Optional<TlsFiles> tls, int maxConnections,
+      Function<ChunkPort, String> hostOf) {
+    /** Connects to the announced hosts. */
+    public Settings(String host, String bindHost, int port, Optional<TlsFiles> tls, int maxConnections) {
+      this(host, bindHost, port, tls, maxConnections, ChunkPort::host);
+    }
+  }
 
   private final Settings settings;
   private final Threads threads;
@@ -109,10 +117,11 @@ public final class SocketNetwork implements ChunkNetwork {
 
   @Override
   public Link connect(ChunkPort port, Duration timeLimit) throws IOException {
+    String host = settings.hostOf.apply(port);
     Socket socket = new Socket(java.net.Proxy.NO_PROXY);
     try {
-      socket.connect(new InetSocketAddress(port.host(), port.port()), (int) timeLimit.toMillis());
-      return track(socket, settings.tls.isEmpty() ? socket : tls().createSocket(socket, port.host(), port.port(), true), () -> {});
+      socket.connect(new InetSocketAddress(host, port.port()), (int) timeLimit.toMillis());
+      return track(socket, settings.tls.isEmpty() ? socket : tls().createSocket(socket, host, port.port(), true), () -> {});
     } catch (IOException failure) {
       socket.close();
       throw failure;

@@ -1,6 +1,7 @@
 package io.flotilla.files.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -65,6 +66,19 @@ class ChunkPortTest {
 
   private static ChunkPort portOf(Chains node) {
     return new ChunkPort(node.self(), "127.0.0.1", node.platform().network().port(), "secret");
+  }
+
+  @Test
+  void aConnectionGoesToTheNodesCurrentHost() throws IOException {
+    ChunkPort serving = serving(0);
+    ChunkPort announced = new ChunkPort(serving.node(), "original.invalid", serving.port(), serving.secret());
+    var settings = new SocketNetwork.Settings("127.0.0.1", "127.0.0.1", 0, Optional.empty(), 1, _ -> serving.host());
+    ChunkNetwork network = SocketNetwork.listen(settings, threads);
+    try {
+      assertThatCode(() -> network.connect(announced, PATIENCE).close()).doesNotThrowAnyException();
+    } finally {
+      network.close();
+    }
   }
 
   @AfterEach
