@@ -7,6 +7,7 @@ import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +83,11 @@ public final class FlotillaBuilder {
 
   /** Trusts only the authorities in this file, in the format PEM or DER. The default is the JVM's trust store. */
   public FlotillaBuilder trust(Path certificates) {
+    return sslContext(Trust.of(certificates));
+  }
+
+  /** Like {@link #trust}, for a file of {@link Class#getResource}, which may be in a jar. */
+  public FlotillaBuilder trustResource(URL certificates) {
     return sslContext(Trust.of(certificates));
   }
 

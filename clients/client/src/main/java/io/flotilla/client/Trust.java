@@ -2,6 +2,8 @@ package io.flotilla.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +23,23 @@ final class Trust {
 
   private Trust() {}
 
+  private interface Source {
+    InputStream open() throws IOException;
+  }
+
   static SSLContext of(Path file) {
+    return of(file.toString(), () -> Files.newInputStream(file));
+  }
+
+  static SSLContext of(URL resource) {
+    return of(resource.toString(), resource::openStream);
+  }
+
+  private static SSLContext of(String file, Source source) {
     try {
       KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
       authorities.load(null, null);
-      for (byte[] encoded : certificatesIn(file)) {
+      for (byte[] encoded : certificatesIn(source)) {
         authorities.setCertificateEntry("authority-" + authorities.size(),
             CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded)));
       }
@@ -42,9 +56,9 @@ final class Trust {
   }
 
   /** Ignores everything around the certificates, such as a key, comments, and a byte order mark. */
-  private static List<byte[]> certificatesIn(Path file) throws IOException {
+  private static List<byte[]> certificatesIn(Source source) throws IOException {
     byte[] content;
-    try (var input = Files.newInputStream(file)) {
+    try (InputStream input = source.open()) {
       content = input.readNBytes(MAX_FILE_BYTES);
     }
     String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", ""); // UTF-16 has a zero in each character.

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** Asks the store for the locks of a registry, and knows each request until it has failed or its lock has ended. Thread-safe. */
 final class Acquisitions {
-  private static final Duration UNLOCK_LIMIT = Duration.ofSeconds(5);
+  static final Duration UNLOCK_LIMIT = Duration.ofSeconds(5);
 
   private record Acquisition(CompletableFuture<?> request, CompletableFuture<Void> end) {}
 

@@ -9,12 +9,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 import org.springframework.util.ResourceUtils;
 
 /** Makes the client from the settings. Each failure names the setting to correct. */
@@ -37,16 +40,33 @@ final class ClientFactory {
     settings.text(Settings.TOKEN)
         .ifPresent(token -> Settings.checked(Settings.TOKEN, () -> builder.token(token)));
     settings.text(Settings.TOKEN_FILE)
-        .ifPresent(file -> builder.tokenSupplier(() -> Settings.checked(Settings.TOKEN_FILE, () -> readToken(file))));
+        .ifPresent(file -> builder.tokenSupplier(tokenIn(file)));
     settings.text(Settings.CA_FILE)
-        .ifPresent(file -> Settings.checked(Settings.CA_FILE, () -> builder.trust(ResourceUtils.getFile(file).toPath())));
+        .ifPresent(file -> Settings.checked(Settings.CA_FILE, () -> trust(builder, file)));
     settings.text(Settings.SSL_BUNDLE)
         .ifPresent(name -> Settings.checked(Settings.SSL_BUNDLE, () -> builder.sslContext(contextOf(bundles.get(), name))));
     return builder;
   }
 
-  private static String readToken(String file) throws IOException {
-    try (InputStream input = new FileInputStream(ResourceUtils.getFile(file))) {
+  private static FlotillaBuilder trust(FlotillaBuilder builder, String file) throws IOException {
+    Optional<Resource> resource = resourceOf(file);
+    return resource.isPresent() ? builder.trustResource(resource.get().getURL()) : builder.trust(ResourceUtils.getFile(file).toPath());
+  }
+
+  /** A resource of the class path may be in a jar, where it is no file. */
+  private static Optional<Resource> resourceOf(String file) {
+    String prefix = ResourceUtils.CLASSPATH_URL_PREFIX;
+    return file.startsWith(prefix) ? Optional.of(new ClassPathResource(file.substring(prefix.length()))) : Optional.empty();
+  }
+
+  /** Finds the resource now, because the client's threads may have another class loader. */
+  private static Supplier<String> tokenIn(String file) {
+    Optional<Resource> resource = resourceOf(file);
+    return () -> Settings.checked(Settings.TOKEN_FILE, () -> readToken(file, resource));
+  }
+
+  private static String readToken(String file, Optional<Resource> resource) throws IOException {
+    try (InputStream input = resource.isPresent() ? resource.get().getInputStream() : new FileInputStream(ResourceUtils.getFile(file))) {
       String text = new String(input.readNBytes(MAX_TOKEN_BYTES + 1), StandardCharsets.ISO_8859_1);
       Matcher word = ONE_WORD.matcher(text.replace("\0", "")); // UTF-16 has a zero in each character.
       if (text.length() > MAX_TOKEN_BYTES || !word.matches()) {

@@ -7,6 +7,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -61,6 +62,11 @@ public final class FlotillaAutoConfiguration {
       FlotillaBuilder builder = ClientFactory.builder(settings, bundles::getObject);
       listener.ifAvailable(builder::listener);
       return ClientFactory.connect(builder, settings);
+    }
+
+    @Bean
+    ShutdownOrder flotillaShutdownOrder(ConfigurableListableBeanFactory beans) {
+      return new ShutdownOrder(beans);
     }
   }
 

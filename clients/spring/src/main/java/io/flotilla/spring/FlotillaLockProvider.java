@@ -25,9 +25,10 @@ import net.javacrumbs.shedlock.support.Utils;
  * come from the applications' clocks, which ShedLock assumes to be synchronized. Leases would not fit its contract: they
  * last from a second to a day, and may end late, which would skip the next run.
  */
-public final class FlotillaLockProvider implements ExtensibleLockProvider {
+public final class FlotillaLockProvider implements ExtensibleLockProvider, AutoCloseable {
   private final Flotilla store;
   private final String prefix;
+  private final OpenLocks open = new OpenLocks();
 
   /** The key of a lock is this prefix and its name. */
   public FlotillaLockProvider(Flotilla store, String prefix) {
@@ -36,12 +37,37 @@ public final class FlotillaLockProvider implements ExtensibleLockProvider {
   }
 
   /**
-   * Takes the lock, unless it was held at some moment of this call.
+   * Takes the lock, unless it was held at some moment of this call, or the provider is closed.
    *
    * @throws LockException if the store fails or refuses the request, or answers after {@code lockAtMostFor}
    */
   @Override
   public Optional<SimpleLock> lock(LockConfiguration wanted) {
+    if (!open.maybeBegin()) {
+      return Optional.empty();
+    }
+    Optional<SimpleLock> lock = Optional.empty();
+    try {
+      lock = takeIfFree(wanted);
+      return lock;
+    } finally {
+      if (lock.isEmpty()) {
+        open.end();
+      }
+    }
+  }
+
+  /**
+   * Grants no more locks, and waits at most 5 s until the running tasks have unlocked. Spring calls it before it closes the
+   * client. Otherwise all copies would skip such a task until its {@code lockAtMostFor}. A lock that is not unlocked in time
+   * is left to expire, because its task may still be working.
+   */
+  @Override
+  public void close() {
+    open.close();
+  }
+
+  private Optional<SimpleLock> takeIfFree(LockConfiguration wanted) {
     // Read first. Otherwise a request that a failover delays could repeat a task that another copy has run meanwhile.
     Instant start = ClockProvider.now();
     Optional<Entry> current = read(wanted);
@@ -78,6 +104,7 @@ public final class FlotillaLockProvider implements ExtensibleLockProvider {
       try {
         write(put(lockConfiguration, lockConfiguration.getUnlockTime()).ifRevision(revision));
       } finally {
+        open.end();
         if (wasInterrupted) {
           Thread.currentThread().interrupt();
         }
@@ -86,7 +113,11 @@ public final class FlotillaLockProvider implements ExtensibleLockProvider {
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration extended) {
-      return hasExpired(lockConfiguration) ? Optional.empty() : take(extended, put -> put.ifRevision(revision));
+      Optional<SimpleLock> next = hasExpired(lockConfiguration) ? Optional.empty() : take(extended, put -> put.ifRevision(revision));
+      if (next.isEmpty()) { // ShedLock does not unlock it then.
+        open.end();
+      }
+      return next;
     }
   }
 

@@ -16,17 +16,28 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +62,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** The build runs this class on Boot 4, and with {@code -Pfull} again on Boot 3. */
@@ -195,6 +207,67 @@ class FlotillaAutoConfigurationTest {
       Files.writeString(file, "\uFEFF" + second + "\r\n", charset);
       awaitHealth(context, "UP");
     });
+  }
+
+  /** The task ends only once the context has begun to destroy its scheduler. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTaskUnlocksDuringAShutdownHoweverItEnds(boolean isAwaited) {
+    LockConfiguration task = new LockConfiguration(Instant.now(), "report-" + isAwaited, Duration.ofDays(1), Duration.ZERO);
+    CountDownLatch started = new CountDownLatch(1);
+    CountDownLatch mayEnd = new CountDownLatch(1);
+    ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler() {
+      @Override
+      public void shutdown() {
+        if (isAwaited) {
+          mayEnd.countDown();
+        }
+        super.shutdown();
+      }
+    };
+    scheduler.setAcceptTasksAfterContextClose(true);
+    scheduler.setWaitForTasksToCompleteOnShutdown(isAwaited);
+    scheduler.setAwaitTerminationSeconds(isAwaited ? 60 : 0);
+
+    runner.withBean(ThreadPoolTaskScheduler.class, () -> scheduler).run(context -> {
+      LockingTaskExecutor locking = new DefaultLockingTaskExecutor(context.getBean(LockProvider.class));
+      scheduler.execute(() -> locking.executeWithLock((Runnable) () -> work(started, mayEnd), task));
+      started.await();
+    });
+
+    runner.run(next -> {
+      Optional<SimpleLock> lock = next.getBean(LockProvider.class).lock(task);
+      assertThat(lock).isPresent();
+      lock.get().unlock();
+    });
+  }
+
+  private static void work(CountDownLatch started, CountDownLatch mayEnd) {
+    started.countDown();
+    try {
+      mayEnd.await();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Test
+  void theCertificatesAndTheTokenMayBeInAJar() throws Exception {
+    HttpsServer server = startHttpsServer();
+    Path jar = folder.resolve("application.jar");
+    try (FileSystem content = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+      Files.copy(folder.resolve("ca.pem"), content.getPath("ca.pem"));
+      Files.writeString(content.getPath("token"), adminToken);
+    }
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())) {
+      ApplicationContextRunner packaged = bare.withClassLoader(loader);
+      assertStarts(packaged.withPropertyValues("flotilla.ca-file=classpath:ca.pem",
+          "flotilla.urls=https://127.0.0.1:" + server.getAddress().getPort()));
+      assertStarts(packaged.withPropertyValues("flotilla.token-file=classpath:/token", "flotilla.urls=" + url));
+      assertStops(runner.withPropertyValues("flotilla.ca-file=classpath:missing.pem"), "flotilla.ca-file: ", "missing.pem");
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
