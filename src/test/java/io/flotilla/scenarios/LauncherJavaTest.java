@@ -1,8 +1,11 @@
 package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.flotilla.scenarios.cluster.Await;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the launcher finds Java. Its copy needs a version that no machine has, so it finds only the JDKs of a test. */
@@ -89,6 +93,40 @@ class LauncherJavaTest {
   void aDamagedFileGivesTheUsualAdvice() throws Exception {
     write(".m2/toolchains.xml", "--><jdkHome>${env.<!--<jdkHome>");
     assertThat(launch(Map.of())).hasLineCount(1).contains(NONE, "JAVA_HOME");
+  }
+
+  /** Like a JVM in its first moments, this one has no handler for signals. */
+  @ParameterizedTest
+  @CsvSource({"TERM, 143", "INT, 130"})
+  void asProcessOneTheLauncherEndsOnASignal(String signal, int status) throws Exception {
+    Process unshare = startAsProcessOne("exec cat");
+    try (Writer input = unshare.outputWriter(StandardCharsets.UTF_8)) {
+      input.write("a line\n");
+      input.flush();
+      assertThat(unshare.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("a line");
+      long processOne = unshare.children().findFirst().orElseThrow().pid();
+      new ProcessBuilder("bash", "-c", "kill -%s %d".formatted(signal, processOne)).start().waitFor();
+
+      assertThat(unshare.waitFor(Await.LIMIT)).isTrue();
+      assertThat(unshare.exitValue()).isEqualTo(status);
+    } finally {
+      unshare.destroyForcibly();
+    }
+  }
+
+  @Test
+  void asProcessOneTheLauncherHasTheStatusOfTheJvm() throws Exception {
+    assertThat(startAsProcessOne("exit 7").waitFor()).isEqualTo(7);
+  }
+
+  /** A build in the background ignores SIGINT, and its children would inherit that. */
+  private Process startAsProcessOne(String scriptOfJava) throws IOException, InterruptedException {
+    String unshare = "env --default-signal unshare --map-root-user --pid --kill-child ";
+    assumeTrue(new ProcessBuilder("sh", "-c", unshare + "true").start().waitFor() == 0, "needs unshare, and the right to use it");
+    ProcessBuilder builder = new ProcessBuilder((unshare + "bash archive/bin/flotilla --version").split(" ", -1));
+    builder.environment().putAll(Map.of("JAVA_HOME", jdk("jdk", NEEDED), "XDG_CACHE_HOME", "none"));
+    program("jdk/bin/java", scriptOfJava);
+    return builder.directory(home.toFile()).redirectErrorStream(true).start();
   }
 
   /** Creates a JDK whose {@code java} prints the folder's name, and returns its path. */
