@@ -51,11 +51,17 @@ public final class Fields {
   /** The names of the enclosing fields, each with a dot. */
   private final String path;
   private final JsonNode object;
+  private final Map<String, String> numberTexts;
 
   private Fields(String place, String path, JsonNode object) {
+    this(place, path, object, Map.of());
+  }
+
+  private Fields(String place, String path, JsonNode object, Map<String, String> numberTexts) {
     this.place = place;
     this.path = path;
     this.object = object;
+    this.numberTexts = numberTexts;
   }
 
   /** Refuses anything but an object. {@code place} is a text such as "line 7". */
@@ -83,12 +89,12 @@ public final class Fields {
   }
 
   static Fields parse(String place, String line) throws BadFileException {
-    try (JsonParser parser = MAPPER.createParser(line)) {
+    try (NumberKeepingParser parser = new NumberKeepingParser(MAPPER.createParser(line))) {
       JsonNode node = parser.readValueAsTree();
       if (parser.nextToken() != null) {
         throw new BadFileException(place, "must have only one JSON object");
       }
-      return of(place, node);
+      return new Fields(place, "", of(place, node).object, parser.numberTexts());
     } catch (JsonProcessingException malformed) {
       throw new BadFileException(place, reasonOf(malformed) + (isCutOff(malformed) ? ", or does not end on this line" : ""));
     } catch (NumberFormatException _) {
@@ -133,7 +139,7 @@ public final class Fields {
     if (node.isContainerNode()) {
       throw wrong(name, "must be a string, a number, true or false");
     }
-    return node.isTextual() ? text(name) : node.asText();
+    return node.isTextual() ? text(name) : numberTexts.getOrDefault(name, node.asText());
   }
 
   public boolean isArray(String name) {

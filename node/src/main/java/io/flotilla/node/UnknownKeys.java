@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ final class UnknownKeys {
   private static final String OWN = "flotilla";
   private static final Set<String> BLOCKS = Set.of(OWN, "pekko", "ssl-config");
   private static final String HTTP_LIBRARY = "pekko.http";
+  /** A list's key, an index, and the field if the list has nodes. */
+  private static final Pattern LIST_ELEMENT = Pattern.compile("(.+)\\.(?:0|[1-9][0-9]{0,8})(?:\\.(?:id|host|port))?");
   private static final int MAX_TYPOS = 2;
 
   private final Config reference;
@@ -64,9 +67,15 @@ final class UnknownKeys {
   }
 
   private void checkOwn(String path) {
-    if (!reference.hasPathOrNull(path) && !isOpen(path)) {
+    if (!reference.hasPathOrNull(path) && !isOpen(path) && !isInList(path)) {
       throw unknown(path, similarTo(plain(path), known).or(() -> endingWith(ConfigUtil.splitPath(path).getLast())));
     }
+  }
+
+  /** Properties write a list as {@code folders.0} and {@code folders.1}. */
+  private boolean isInList(String path) {
+    Matcher element = LIST_ELEMENT.matcher(String.join(".", ConfigUtil.splitPath(path)));
+    return element.matches() && known.contains(element.group(1)) && reference.getAnyRef(element.group(1)) instanceof List;
   }
 
   /** Whether the key is in a block that accepts any key: serialization modules and dispatchers. */

@@ -77,7 +77,7 @@ public final class SettingsReader {
 
   /** Prefixes of keys. The empty one stands for all keys, so it counts only in a list, and not after a stray comma. */
   public List<String> prefixes(String key) {
-    return read(key, path -> texts(path).stream().filter(text -> !text.isEmpty() || root.getAnyRef(path) instanceof List).toList(),
+    return read(key, path -> texts(path).stream().filter(text -> !text.isEmpty() || !(root.getAnyRef(path) instanceof String)).toList(),
         _ -> true, "a list of prefixes, such as config/,flags/");
   }
 

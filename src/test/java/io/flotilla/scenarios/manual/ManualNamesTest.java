@@ -38,7 +38,8 @@ class ManualNamesTest {
       "Downgrade", "RangeStream", "etcdHighCommitDurations", "SessionClosedRequireAuth", // etcd and ZooKeeper
       "CanonicalRequestBytes", "StringToSignBytes", "Language", "strict-origin", // S3 and HTTP
       "etcd.external", "requiredDuringSchedulingIgnoredDuringExecution", "ReadWritePaths", // Kubernetes and systemd
-      "short-lease", "cluster.json.damaged", "flotilla.client.calls.retries", "flotilla.client.waits.retries");
+      "short-lease", "cluster.json.damaged", "flotilla.client.calls.retries", "flotilla.client.waits.retries",
+      "flotilla.mapreduce.folders.0");
   private static final Pattern FOREIGN = Pattern.compile(
       "(hadoop|spark|pekko|spring|micrometer)-.*|(System|zookeeper\\.client)\\..*|.*\\.example\\.com");
 

@@ -185,6 +185,8 @@ class TableFilesTest {
   void jsonLinesAreFlatOrThoseOfAnExport() throws IOException {
     assertThat(json("{`id`:7,`a`:1.50,`b`:null,`f:c`:true}/{`a`:`x`,`id`:`y`}"))
         .isEqualTo(Map.of("7", Map.of("f:a", "1.50", "f:c", "true"), "y", Map.of("f:a", "x")));
+    assertThat(json("{`id`:1e3,`a`:0.00000050,`b`:1E+3,`c`:-0,`d`:-0.0}"))
+        .isEqualTo(Map.of("1e3", Map.of("f:a", "0.00000050", "f:b", "1E+3", "f:c", "-0", "f:d", "-0.0")));
     assertThat(json("{`row`:`r`,`cells`:[{`column`:`f:a`,`timestamp`:5,`value`:`MQ==`}]}/{`row`:`r`,`cells`:[{`column`:`f:b`,`value`:``}]}"))
         .isEqualTo(Map.of("r", Map.of("f:a", "1", "f:b", "")));
     assertThat(json("{`a`:1,`id`:2}")).isEqualTo(Map.of("2", Map.of("f:a", "1")));

@@ -37,8 +37,8 @@ final class CompactionPass {
 
   CompactionStep step(RocksDB rocks) throws RocksDBException {
     long usualBytes = rocks.getOptions().maxCompactionBytes();
-    limitCompactions(rocks, SLICE_BYTES);
     try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+      limitCompactions(rocks, SLICE_BYTES); // RocksDB uses an option even if a full disk keeps it from saving that option.
       rocks.flush(waiting);
       return compactSlices(rocks);
     } finally {

@@ -5,6 +5,7 @@ import io.flotilla.zookeeper.tree.AddressRange;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
@@ -21,7 +22,7 @@ final class SuperUsers {
   /** The message of a refusal does not show the entry, because it may have a password by mistake. */
   static List<Identity> read(Config root) {
     Object value = root.getAnyRef(KEY);
-    List<?> entries = value instanceof List<?> list ? list
+    List<?> entries = value instanceof List || value instanceof Map ? root.getAnyRefList(KEY) // Numbered properties are a map.
         : SEPARATOR.splitAsStream(value.toString()).filter(entry -> !entry.isBlank()).toList();
     List<Identity> identities = new ArrayList<>();
     for (Object entry : entries) {
