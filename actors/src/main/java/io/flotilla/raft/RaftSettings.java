@@ -36,6 +36,11 @@ public record RaftSettings(Duration heartbeatInterval, Duration electionTimeoutM
     this(heartbeatInterval, electionTimeoutMin, electionTimeoutMax, maxAppendBytes, maxAppendEntries, maxInFlightAppends, leaseDuration, true);
   }
 
+  public RaftSettings withoutFollowerCommit() {
+    return new RaftSettings(heartbeatInterval, electionTimeoutMin, electionTimeoutMax, maxAppendBytes, maxAppendEntries,
+        maxInFlightAppends, leaseDuration, false);
+  }
+
   private static void require(boolean holds, String format, Object... values) {
     if (!holds) {
       throw new IllegalArgumentException("flotilla.raft: " + format.formatted(values));

@@ -101,6 +101,12 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
         restartBackoffMin, restartBackoffMax, stallTimeout, checkTimeShare);
   }
 
+  public RaftGroupSettings withoutFollowerCommit() {
+    return new RaftGroupSettings(raft.withoutFollowerCommit(), snapshotAfterEntries, snapshotAfterBytes, catchUpMessageBytes,
+        retainLogBytes, logCacheBytes, maxInFlightBytes, maxStateBytes, recordsInMemoryBytes, maxCommandBytes, maxParkedQueries,
+        maxRestarts, restartBackoffMin, restartBackoffMax, stallTimeout, checkTimeShare);
+  }
+
   /** How much the trees of replicas that spill may take together. As much again must fit while they are written. */
   public long maxTreeBytes() {
     return Math.min(recordsInMemoryBytes.orElse(maxStateBytes / 3), maxStateBytes / 2);

@@ -4,6 +4,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.Network;
 import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.Slowdown;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -188,19 +189,13 @@ final class Chaos {
   private void stallSomething() {
     Node node = node(anybody());
     node.disk().records().mayFailWithin(Duration.ofSeconds(1));
-    switch (random.nextInt(3)) {
-      case 0 -> {
-        node.disk().become(DiskConditions.SLOW);
-        later(DOWN_FOR, () -> node.disk().become(DiskConditions.FAST));
-      }
-      case 1 -> {
-        node.disk().become(DiskConditions.FAST.with(random.nextBoolean() ? DiskConditions.Space.LITTLE : DiskConditions.Space.NONE));
-        later(DOWN_FOR, () -> node.disk().become(DiskConditions.FAST));
-      }
-      default -> {
-        node.pause();
-        later(DOWN_FOR, node::resume);
-      }
+    if (random.nextInt(4) == 0) {
+      node.disk().become(DiskConditions.FAST.with(random.nextBoolean() ? DiskConditions.Space.LITTLE : DiskConditions.Space.NONE));
+      later(DOWN_FOR, () -> node.disk().become(DiskConditions.FAST));
+    } else {
+      Slowdown slowdown = Slowdown.any(random);
+      node.slowdowns().begin(slowdown);
+      later(DOWN_FOR, () -> node.slowdowns().end(slowdown.part()));
     }
   }
 

@@ -10,7 +10,8 @@ import java.util.random.RandomGenerator;
  * The kinds of faults and their frequency. Durations are mean times between two faults of one kind. Zero turns a kind off.
  *
  * @param maxDrift clocks run too fast or too slow by at most this fraction. Leases tolerate a difference of one fifth between two clocks
- * @param stallEvery a disk becomes slow or full, or a node is paused, for a while
+ * @param stallEvery for a while, a node's disk is full, its syncs, links or state machine are slow, or it is paused. A delay has
+ *     any length up to 5 s
  */
 public record Faults(LinkConditions links, double maxDrift, Duration crashEvery, Duration cutEvery, Duration stallEvery,
     Duration changeEvery, Duration transferEvery, Duration clientEvery) {

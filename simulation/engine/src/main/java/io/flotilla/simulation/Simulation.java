@@ -220,10 +220,10 @@ public final class Simulation implements AutoCloseable {
     String persistenceId = "raft|%s|%s".formatted(GROUP, peer);
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
     int incarnation = node.incarnation();
-    RaftGroupSettings own = world.recordLimits().applyTo(settings, node);
+    RaftGroupSettings own = world.settingsOf(node, settings);
     Watchdog watchdog = new Watchdog(node.id(), own, node.clock());
     Optional<Pulses> pulses = hasPulses ? Optional.of(startPulses(node, watchdog)) : Optional.empty();
-    ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, own, () -> new WatchedMachine(machines.get(), peer, watch, own),
+    ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, own, () -> new WatchedMachine(machines.get(), peer, watch, own, node.slowdowns()),
         false, message -> {
           if (node.incarnation() == incarnation) {
             world.network().send(node, nodes.get(message.to()), SERVICE, message);
@@ -291,6 +291,7 @@ public final class Simulation implements AutoCloseable {
     nodes.values().forEach(node -> {
       node.disk().become(DiskConditions.FAST);
       node.disk().thaw();
+      node.slowdowns().endAll();
       node.crashAfterSending(Node.NEVER);
       if (node.isUp()) {
         node.resume();

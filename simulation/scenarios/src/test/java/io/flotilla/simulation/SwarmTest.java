@@ -33,16 +33,17 @@ class SwarmTest {
   private static final int SEEDS = 8;
   private static final int FRESH_SEEDS = Integer.getInteger("sim.fresh-seeds", 2);
   private static final Map<String, List<String>> AREAS = Map.of(
-      "consensus", List.of("SWARM1", "SWARM15", "SWARM17", "SWARM19", "SWARM23", "SWARM24"),
+      "consensus", List.of("SWARM1", "SWARM15", "SWARM17", "SWARM19", "SWARM23", "SWARM24", "SWARM25"),
       "store", List.of("SWARM2", "SWARM5", "SWARM6", "SWARM9", "SWARM12", "SWARM13"),
-      "cluster", List.of("SWARM3", "SWARM4", "SWARM16", "SWARM18"),
+      "cluster", List.of("SWARM3", "SWARM4", "SWARM16", "SWARM18", "SWARM26"),
       "files", List.of("SWARM14", "SWARM21"),
       "zookeeper", List.of("SWARM11"),
       "etcd", List.of("SWARM20"),
       "clients", List.of("SWARM10"),
       "tools", List.of("SWARM7", "SWARM8", "SWARM22"));
   private static final Set<String> WITHOUT_STORE =
-      Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20", "SWARM21", "SWARM23", "SWARM24");
+      Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20", "SWARM21", "SWARM23", "SWARM24",
+          "SWARM25", "SWARM26");
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:

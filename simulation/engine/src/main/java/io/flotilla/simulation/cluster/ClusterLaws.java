@@ -8,6 +8,7 @@ import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.law.Law;
 import io.flotilla.simulation.raft.GroupWatch;
 import io.flotilla.simulation.world.World;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ final class ClusterLaws {
   private final LeaseWatch leases = new LeaseWatch();
   /** By the name of the log. */
   private final Map<String, GroupWatch> groups = new TreeMap<>();
+  private boolean seesWholeHistory = true;
 
   ClusterLaws(World world) {
     this.world = world;
@@ -51,7 +53,14 @@ final class ClusterLaws {
   /** The laws of Raft in the group of this replica. */
   GroupWatch watchOf(ReplicaParts replica) {
     String groupId = replica.groupId();
-    return groups.computeIfAbsent(logOf(groupId, replica.generation()), _ -> new GroupWatch(world, groupId, Law.all()));
+    return groups.computeIfAbsent(logOf(groupId, replica.generation()),
+        _ -> new GroupWatch(world, groupId, seesWholeHistory ? Law.all() : List.of()));
+  }
+
+  /** The cluster starts from copied disks. The laws of Raft judge a log by its whole history, so they cannot watch it. */
+  void continueFrom(ClusterLaws original) {
+    seesWholeHistory = false;
+    levels.continueFrom(original.levels);
   }
 
   /** Empty if no replica of the group has started yet. */

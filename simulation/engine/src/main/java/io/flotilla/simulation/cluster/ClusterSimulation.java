@@ -46,6 +46,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,8 @@ public final class ClusterSimulation {
   private final List<Function<NodeContext, ? extends Service>> moreServices = new ArrayList<>();
   private final Map<String, UnaryOperator<StateMachine>> faults = new TreeMap<>();
   private final Map<String, Started> started = new TreeMap<>();
+  /** By node, the machine that the configuration names instead of the node's own. */
+  private final Map<String, String> movedNodes = new HashMap<>();
   private final Map<String, String> written = new LinkedHashMap<>();
 
   private ClusterSimulation(World world, Machines machines, List<String> founders, int storeGroups) {
@@ -122,6 +125,24 @@ public final class ClusterSimulation {
     ClusterSimulation other = new ClusterSimulation(world, machines, List.of(nodes), storeGroups);
     other.founders.forEach(node -> other.install(node, Installation.of(node)));
     return other;
+  }
+
+  /**
+   * Copies the disks of these nodes to other machines, which form a cluster of their own. Their list of initial nodes names
+   * the new machines. Records must be in memory. A node and its copy must not run at the same time, because they have
+   * the same persistence ids.
+   */
+  public ClusterSimulation copyTo(Map<String, String> machineByNode) {
+    ClusterSimulation copy = new ClusterSimulation(world, machines, List.copyOf(founders), storeGroups);
+    copy.config = config;
+    copy.written.putAll(written);
+    copy.laws.continueFrom(laws);
+    copy.movedNodes.putAll(machineByNode);
+    new TreeMap<>(machineByNode).forEach((node, machine) -> {
+      world.node(machine).disk().copyFrom(world.node(node).disk());
+      copy.install(machine, Installation.of(node));
+    });
+    return copy;
   }
 
   /** From its next start, the machine runs this program as a node of this cluster. */
@@ -194,13 +215,18 @@ public final class ClusterSimulation {
   }
 
   private NodeCore.Settings settingsOf(Node machine, Installation program, KvSettings kv) {
-    Contact address = Machines.contactOf(machine.id());
-    Contact self = new Contact(program.id(), address.host(), address.port());
-    List<Contact> contacts = Stream.concat(founders.stream(), program.contacts().stream()).map(Machines::contactOf).toList();
+    Contact self = contactAt(program.id(), machine.id());
+    List<Contact> contacts = Stream.concat(founders.stream(), program.contacts().stream())
+        .map(node -> contactAt(node, movedNodes.getOrDefault(node, node))).toList();
     String zone = zones.get((Machines.numberOf(machine.id()) - 1) % zones.size());
-    RaftGroupSettings raft = world.recordLimits().applyTo(RaftGroupSettings.from(config), machine);
+    RaftGroupSettings raft = world.settingsOf(machine, RaftGroupSettings.from(config));
     return new NodeCore.Settings(self, Optional.empty(), zone, contacts, founding(self.id()), raft,
         kv.routing(), PlacementSettings.from(config), "simulated");
+  }
+
+  private static Contact contactAt(String node, String machine) {
+    Contact address = Machines.contactOf(machine);
+    return new Contact(node, address.host(), address.port());
   }
 
   private SortedMap<String, SortedSet<String>> founding(String node) {

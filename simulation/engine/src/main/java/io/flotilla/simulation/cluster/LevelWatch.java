@@ -44,6 +44,12 @@ public final class LevelWatch {
     return levels.getOrDefault(ClusterLaws.logOf(groupId, group == null ? 0 : group.generation()), Level.FIRST);
   }
 
+  /** For a copy of a cluster, whose groups and folders begin at the original's levels. */
+  void continueFrom(LevelWatch original) {
+    levels.putAll(original.levels);
+    original.folders.forEach((node, all) -> folders.put(node, new ArrayList<>(all)));
+  }
+
   void onStarted(String node, FolderLevel folder) {
     folders.computeIfAbsent(node, _ -> new ArrayList<>()).add(folder);
   }

@@ -38,6 +38,7 @@ final class Machines {
     return assigned.get(node.id()).cluster();
   }
 
+  /** Null if no machine has the address. */
   Node at(String address) {
     return byAddress.get(address);
   }

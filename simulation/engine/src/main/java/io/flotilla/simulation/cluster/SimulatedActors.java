@@ -39,7 +39,7 @@ public final class SimulatedActors implements NodeActors {
     return known.computeIfAbsent(address + "/" + name, _ -> world.ref("to-" + address, message -> {
       if (to == from) {
         to.deliver(name, message);
-      } else {
+      } else if (to != null) {
         world.network().send(from, to, name, message);
       }
     })).unsafeUpcast();

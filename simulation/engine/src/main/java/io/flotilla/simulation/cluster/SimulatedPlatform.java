@@ -1,6 +1,7 @@
 package io.flotilla.simulation.cluster;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.ClientTime;
@@ -160,7 +161,8 @@ final class SimulatedPlatform implements Platform {
   /** Knows at once what a real failure detector finds out after some seconds. */
   @Override
   public Reachability watchNodes(NodeContext node, NodeGate gate) {
-    return address -> machines.at(address).isUp() && !world.network().isCut(machine, machines.at(address));
+    return address -> !Contact.isUnknown(address) && machines.at(address).isUp()
+        && !world.network().isCut(machine, machines.at(address));
   }
 
   @Override
@@ -202,7 +204,8 @@ final class SimulatedPlatform implements Platform {
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, machine);
     Disk disk = machine.disk();
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
-        () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), false, networkOf(replica), disk::read, disk::find,
+        () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings(), machine.slowdowns()),
+        false, networkOf(replica), disk::read, disk::find,
         new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
         Optional.of(replica.pulses()), replica.watchdog(), replica.checks(), replica.quarantine(), replica.onRoleChange(),
         machine.clock(), world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
@@ -211,7 +214,7 @@ final class SimulatedPlatform implements Platform {
   private Network networkOf(ReplicaParts replica) {
     String receiver = Simulation.service(replica.groupId());
     return message -> replica.addresses().apply(message.to().node()).filter(_ -> machine.incarnation() == incarnation)
-        .ifPresent(address -> world.network().send(machine, machines.at(address), receiver, message));
+        .map(machines::at).ifPresent(to -> world.network().send(machine, to, receiver, message));
   }
 
   @Override

@@ -4,9 +4,12 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.StateParts;
+import io.flotilla.simulation.world.Slowdown;
+import io.flotilla.simulation.world.Slowdowns;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -18,7 +21,7 @@ import java.util.Optional;
  * Wraps a state machine and computes a digest of everything that it applied and answered. The digest must be the same on every replica.
  * Snapshots contain the digest, so a replica that installed a snapshot is checked too.
  */
-public final class WatchedMachine implements StateMachine {
+public final class WatchedMachine implements StateMachine, SlowWork {
   /** A snapshot has so many bytes before the content of the real machine. */
   public static final int HEADER_BYTES = 3 * Long.BYTES;
 
@@ -33,15 +36,18 @@ public final class WatchedMachine implements StateMachine {
   private final PeerId peer;
   private final GroupWatch watch;
   private final RaftGroupSettings settings;
+  private final Slowdowns slowdowns;
   private long index;
   private long position;
   private long digest;
 
-  public WatchedMachine(StateMachine machine, PeerId peer, GroupWatch watch, RaftGroupSettings settings) {
+  public WatchedMachine(StateMachine machine, PeerId peer, GroupWatch watch, RaftGroupSettings settings,
+      Slowdowns slowdowns) {
     this.machine = machine;
     this.peer = peer;
     this.watch = watch;
     this.settings = settings;
+    this.slowdowns = slowdowns;
     watch.onMachine(peer, 0, 0, 0);
     watch.hashes().onCreated(peer, this);
   }
@@ -86,6 +92,17 @@ public final class WatchedMachine implements StateMachine {
   @Override
   public Optional<byte[]> query(byte[] query) {
     return machine.query(query);
+  }
+
+  /** Only a blocking call can take virtual time. */
+  @Override
+  public boolean isSlowCommand(byte[] command) {
+    return slowdowns.has(Slowdown.Part.APPLY);
+  }
+
+  @Override
+  public boolean isSlowQuery(byte[] query) {
+    return false;
   }
 
   @Override

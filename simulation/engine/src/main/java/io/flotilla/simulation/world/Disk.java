@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -65,6 +66,9 @@ public final class Disk {
   private boolean failed;
   private Runnable onFailure = () -> { };
   private long crashes;
+  private LongSupplier syncNanos = () -> 0;
+  /** So many of the next tasks have already waited for a slow sync. */
+  private int syncedTasks;
   private CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
   /** A snapshot on the disk. */
@@ -93,6 +97,10 @@ public final class Disk {
     conditions = now;
   }
 
+  void delaySyncsBy(LongSupplier nanos) {
+    syncNanos = nanos;
+  }
+
   /** From now on, no task finishes until {@link #thaw}, even if the node restarts. */
   public void freeze() {
     if (thawed.isDone()) {
@@ -111,7 +119,7 @@ public final class Disk {
   /** Completes after the time of the slowest write. It does not wait for other tasks, because it has its own file. */
   public CompletableFuture<?> probe() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    afterDelayAndThaw(conditions.write().max().toNanos(), () -> done.complete(null));
+    afterDelayAndThaw(conditions.write().max().toNanos() + syncNanos.getAsLong(), () -> done.complete(null));
     return done;
   }
 
@@ -224,6 +232,15 @@ public final class Disk {
     };
   }
 
+  /** Fills this empty disk with what the other one has acknowledged. Records must be in memory. */
+  public void copyFrom(Disk original) {
+    original.journals.forEach((id, journal) -> journals.put(id, journal.copy()));
+    original.snapshots.forEach((id, saved) -> snapshots.put(id, new TreeMap<>(saved)));
+    ownRecords.putAll(original.ownRecords);
+    original.level.ifPresent(folder -> folderLevel(folder.creatorLevel()).raiseTo(folder.level()));
+    world.event("the data of %s is copied to %s", original.name, name);
+  }
+
   /** Deletes everything on the disk. The node must not be running. */
   public void lose() {
     world.event("the data of %s is lost", name);
@@ -254,6 +271,7 @@ public final class Disk {
       tasks.removeFirst().inPart.run();
     }
     tasks.clear();
+    syncedTasks = 0;
     spills.clear();
     records.onCrash();
     world.event("disk of %s did %d of %d unfinished tasks", name, survive, unfinished);
@@ -317,14 +335,24 @@ public final class Disk {
   private void doNextLater() {
     long before = crashes;
     Delay delay = tasks.getFirst().isWrite ? conditions.write() : conditions.read();
-    afterDelayAndThaw(delay.nanos(random), () -> {
+    afterDelayAndThaw(delay.nanos(random) + maybeSync(), () -> {
       if (crashes == before) {
         doNext();
       }
     });
   }
 
+  /** The extra time of a slow sync, which serves all tasks that wait by now. */
+  private long maybeSync() {
+    if (syncedTasks > 0 || !tasks.getFirst().isWrite) {
+      return 0;
+    }
+    syncedTasks = tasks.size();
+    return syncNanos.getAsLong();
+  }
+
   private void doNext() {
+    syncedTasks = Math.max(0, syncedTasks - 1);
     Task task = tasks.removeFirst();
     if (!tasks.isEmpty()) {
       doNextLater();

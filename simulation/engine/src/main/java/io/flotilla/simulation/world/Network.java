@@ -169,7 +169,7 @@ public final class Network {
       from.noteRepeated();
     }
     for (int copy = 0; copy < copies; copy++) {
-      world.kernel().after(queued.get().plus(delay(link, reply)), () -> {
+      world.kernel().after(queued.get().plus(delay(link, reply)).plusNanos(extraNanos(from, to)), () -> {
         boolean arrives = !isCut(from, to) && to.isUp();
         world.observer().onEnded(id, arrives);
         if (!arrives) {
@@ -197,6 +197,10 @@ public final class Network {
       nanos += LinkConditions.SHORTEST_HOLD.toNanos() + random.nextLong(longest);
     }
     return Duration.ofNanos(nanos);
+  }
+
+  private static long extraNanos(Node from, Node to) {
+    return Math.max(from.slowdowns().extraNanos(Slowdown.Part.LINK), to.slowdowns().extraNanos(Slowdown.Part.LINK));
   }
 
   /** Whether messages from one node to the other are lost for certain. */

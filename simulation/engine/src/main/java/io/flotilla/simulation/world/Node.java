@@ -35,6 +35,7 @@ public final class Node {
   private final Consumer<Node> program;
   private final Disk disk;
   private final NodeClock clock;
+  private final Slowdowns slowdowns;
   private final List<org.apache.pekko.actor.ActorRef> roots = new ArrayList<>();
   private final Map<String, ActorRef<Object>> services = new HashMap<>();
   private final IdentityHashMap<ActorRef<?>, ActorRef<Object>> returnPaths = new IdentityHashMap<>();
@@ -55,7 +56,9 @@ public final class Node {
     this.program = program;
     this.disk = disk;
     this.clock = clock;
+    slowdowns = new Slowdowns(world, id);
     disk.onFailure(this::startAgain);
+    disk.delaySyncsBy(() -> slowdowns.extraNanos(Slowdown.Part.SYNC));
   }
 
   public String id() {
@@ -72,6 +75,10 @@ public final class Node {
 
   public Disk disk() {
     return disk;
+  }
+
+  public Slowdowns slowdowns() {
+    return slowdowns;
   }
 
   public RaftClock clock() {

@@ -40,7 +40,7 @@ public final class RecordLimits {
   }
 
   /** The settings with the node's own limit. */
-  public RaftGroupSettings applyTo(RaftGroupSettings settings, Node node) {
+  RaftGroupSettings applyTo(RaftGroupSettings settings, Node node) {
     OptionalLong limit = isMixed ? byNode.computeIfAbsent(node.id(), _ -> deal()) : byNode.get(node.id());
     return limit == null ? settings : settings.withRecordsInMemoryBytes(limit);
   }

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.world;
 
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.simulation.kernel.Digest;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.law.LawBroken;
@@ -47,6 +48,7 @@ public final class World implements AutoCloseable {
   private final Trace trace;
   private final Network network;
   private final RecordLimits recordLimits;
+  private final FollowerCommits followerCommits;
   private final FinalChecks finalChecks = new FinalChecks();
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Set<Integer> witnesses = new HashSet<>();
@@ -70,7 +72,12 @@ public final class World implements AutoCloseable {
     random = seeds.split();
     network = new Network(this, seeds.split());
     recordLimits = new RecordLimits(seed);
-    kernel.stallBlockingCalls(root -> Optional.ofNullable(nodeOf(root)).map(node -> node.disk().records().takeReadNanos()).orElse(0L));
+    followerCommits = new FollowerCommits(seed);
+    kernel.stallBlockingCalls(root -> Optional.ofNullable(nodeOf(root)).map(World::takeBlockedNanos).orElse(0L));
+  }
+
+  private static long takeBlockedNanos(Node node) {
+    return node.disk().records().takeReadNanos() + node.slowdowns().extraNanos(Slowdown.Part.APPLY);
   }
 
   /** Creates a world without nodes, at time zero. Closes the world that this thread had open. */
@@ -118,6 +125,15 @@ public final class World implements AutoCloseable {
 
   public RecordLimits recordLimits() {
     return recordLimits;
+  }
+
+  public FollowerCommits followerCommits() {
+    return followerCommits;
+  }
+
+  /** The settings with what this run has chosen for the node. */
+  public RaftGroupSettings settingsOf(Node node, RaftGroupSettings common) {
+    return followerCommits.applyTo(recordLimits.applyTo(common, node));
   }
 
   /** Each node of a cluster that starts from now on reads from all groups. */
@@ -329,5 +345,10 @@ public final class World implements AutoCloseable {
   /** Writes a line to the trace. */
   public void line(String format, Object... values) {
     trace.line(nowNanos(), format, values);
+  }
+
+  /** From now on, each sync of each node takes this much longer. */
+  public void slowAllSyncs(int millis) {
+    nodes().forEach(node -> node.slowdowns().begin(new Slowdown(Slowdown.Part.SYNC, Delay.millis(millis, millis))));
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.simulation.theatre;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.world.DiskConditions;
+import io.flotilla.simulation.world.Slowdown;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +30,9 @@ final class Sentences {
       rule("([^\\s#]+)\\S* recovered: t(\\d+), log ends at \\d+/(\\d+)",
           "%s recovers a replica in term %s, with a log up to entry %s."),
       rule("disk of (\\S+) did (\\d+) of (\\d+) unfinished tasks", "The disk of %s completes %s of %s unfinished tasks."),
+      new Rule(Pattern.compile("([A-Z]+) of (\\S+) takes \\S+ to (\\S+)"), Sentences::ofSlowdown),
+      new Rule(Pattern.compile("([A-Z]+) of (\\S+) is fast again"),
+          match -> "The %s of %s are no longer slow.".formatted(operationsOf(match.group(1)), match.group(2))),
       new Rule(Pattern.compile("clock of (\\S+) runs at ([0-9.]+)"), Sentences::ofClock),
       new Rule(Pattern.compile("disk of (\\S+): .*?max=([\\w.]+).*space=(\\w+).*"), Sentences::ofDisk));
 
@@ -51,6 +55,20 @@ final class Sentences {
     }
     boolean beginsWithId = text.matches("[a-z]+[0-9].*");
     return (beginsWithId ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1)) + ".";
+  }
+
+  private static String ofSlowdown(MatchResult match) {
+    return "The %s of %s take up to %d ms.".formatted(operationsOf(match.group(1)), match.group(2),
+        Duration.parse(match.group(3)).toMillis());
+  }
+
+  private static String operationsOf(String part) {
+    return switch (Slowdown.Part.valueOf(part)) {
+      case SYNC -> "syncs";
+      case LINK -> "messages";
+      case APPLY -> "commands";
+      case PAUSE -> "pauses";
+    };
   }
 
   private static String ofClock(MatchResult match) {

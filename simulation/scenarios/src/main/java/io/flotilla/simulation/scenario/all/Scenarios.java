@@ -8,6 +8,7 @@ import io.flotilla.simulation.scenario.cluster.AccessScenario;
 import io.flotilla.simulation.scenario.cluster.CheckScenarios;
 import io.flotilla.simulation.scenario.cluster.ClusterScenarios;
 import io.flotilla.simulation.scenario.cluster.ControllerScenarios;
+import io.flotilla.simulation.scenario.cluster.CopyScenarios;
 import io.flotilla.simulation.scenario.cluster.IdentityScenarios;
 import io.flotilla.simulation.scenario.cluster.MachineScenarios;
 import io.flotilla.simulation.scenario.cluster.MovePitfallScenarios;
@@ -51,6 +52,7 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.RarePitfallScenarios;
+import io.flotilla.simulation.scenario.raft.SlowSyncScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.WitnessScenarios;
 import io.flotilla.simulation.scenario.reads.FollowerCommitScenarios;
@@ -80,9 +82,10 @@ public final class Scenarios {
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
       ReadIndexScenarios.all(), LocalReplicaScenarios.all(), FollowerCommitScenarios.all(), RarePitfallScenarios.all(),
-      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), RaftLessons.all(),
+      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), SlowSyncScenarios.all(),
+      RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
-      IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
+      IdentityScenarios.all(), CopyScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),

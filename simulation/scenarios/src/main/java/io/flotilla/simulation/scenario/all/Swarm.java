@@ -15,10 +15,12 @@ import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.etcd.EtcdScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
+import io.flotilla.simulation.scenario.raft.DelaySwarm;
 import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
 import io.flotilla.simulation.scenario.reads.ReadSwarm;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
 import io.flotilla.simulation.scenario.restore.RestoreSwarm;
+import io.flotilla.simulation.scenario.restore.SlowSyncSwarm;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
@@ -53,6 +55,7 @@ public final class Swarm {
   private static Scenario withRecordsOnDisk(Scenario swarm) {
     return new Scenario(swarm.id(), swarm.title(), world -> {
       world.recordLimits().mix();
+      world.followerCommits().mix();
       world.finalChecks().turnOn();
       if (world.seed() % 3 == 0) { // The other runs keep their quiet phases.
         world.addBackgroundReaders();
@@ -72,7 +75,8 @@ public final class Swarm {
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(),
         FileScenarios.versionSwarm(), RestoreSwarm.scenario(), new Scenario("SWARM23", "RaftWithSickNodes", Swarm::playSickNodes),
-        new Scenario("SWARM24", "FollowerReads", Swarm::playFollowerReads));
+        new Scenario("SWARM24", "FollowerReads", Swarm::playFollowerReads),
+        new Scenario("SWARM25", "RaftWithDelays", DelaySwarm::play), SlowSyncSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */

@@ -71,7 +71,9 @@ public final class MachineScenarios {
         new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()),
         new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3),
         new Scenario("UM5", "SessionsAreLimited", world -> new MachineScenarios(world, "n1", "n2", "n3").fillSessions()),
-        new Scenario("UM6", "RestoredMachine", MachineBackup::play)), VersionScenarios.all().stream()).toList();
+        new Scenario("UM6", "RestoredMachine", MachineBackup::play),
+        new Scenario("UM13", "OnlyAFollowerThrows", world -> new FaultyFollower(world).play())),
+        VersionScenarios.all().stream()).toList();
   }
 
   /** Bursts of commands on a bad network, while leaders crash and a new node replaces an old one. */

@@ -27,7 +27,8 @@ public final class MovePitfallScenarios {
         ShardStory.of("MV1", "LateCommands", ONE_SHARD, MovePitfallScenarios::lateCommands),
         ShardStory.of("MV2", "CancelledBeforeItBegins", ONE_SHARD, MovePitfallScenarios::cancelledEarly),
         ShardStory.of("MV3", "WritesBehindTheCopy", ONE_SHARD, MovePitfallScenarios::writesBehindTheCopy),
-        ShardStory.of("MV4", "MoverAndTargetDieWhileFrozen", ONE_SHARD, MovePitfallScenarios::dieWhileFrozen));
+        ShardStory.of("MV4", "MoverAndTargetDieWhileFrozen", ONE_SHARD, MovePitfallScenarios::dieWhileFrozen),
+        ShardStory.of("MV5", "SyncsSlowDownDuringAMove", ONE_SHARD, MovePitfallScenarios::slowSyncs));
   }
 
   /** A shard moves back and forth. At each step of its last move, the commands of the earlier moves arrive again. */
@@ -89,6 +90,18 @@ public final class MovePitfallScenarios {
 
   private static List<MoveCommand> pages(ShardStory story) {
     return story.cluster().moves().applied().stream().map(MoveWatch.Applied::command).filter(MoveCommand.Import.class::isInstance).toList();
+  }
+
+  /** The move may be cancelled, but it must end and leave no key frozen. */
+  private static void slowSyncs(ShardStory story) {
+    story.putAll(0);
+    story.moveAll("g2");
+    List<Step> steps = List.of(Step.HAND_OVER, Step.FREEZE, Step.ACTIVATE);
+    awaitStep(story, steps.get(story.world().random().nextInt(steps.size())));
+    story.world().slowAllSyncs(2_200);
+    require(story.world().kernel().until(() -> !story.isMoving(), Duration.ofMinutes(2)), "Progress", "the move does not end");
+    require(story.answeredWithin(Duration.ofSeconds(20), story.keys()) == story.keys().size(), "Progress", "the keys stay frozen");
+    story.world().nodes().forEach(node -> node.slowdowns().endAll());
   }
 
   /** The next mover must notice that the keys are frozen, and cancel the move soon. */

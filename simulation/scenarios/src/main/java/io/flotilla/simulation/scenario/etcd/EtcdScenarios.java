@@ -29,7 +29,8 @@ public final class EtcdScenarios {
         new Scenario("ET18", "LeaseOfAnotherUser", world -> new ForeignLeaseScenario(world).play()),
         new Scenario("ET19", "HashOfOwnReplica", world -> new HashScenario(world).play()),
         new Scenario("ET20", "RoundTripsOfEtcd", world -> new RoundTripScenario(world).play()),
-        new Scenario("ET21", "ClientsOfALaggingNode", WatchScenarios::laggingNode));
+        new Scenario("ET21", "ClientsOfALaggingNode", WatchScenarios::laggingNode),
+        new Scenario("ET22", "SerializableReadsSeeOwnWrites", OwnWritesScenario::play));
   }
 
   public static Scenario swarm() {

@@ -31,6 +31,7 @@ public final class MapReduceScenarios {
         of("MR-WORKER", "WorkerLost", LinkConditions.RELIABLE, MapReduceScenarios::workerLost),
         of("MR-COPIES", "SlowWorkersAndTwoCopies", LinkConditions.RELIABLE, MapReduceScenarios::slow),
         of("MR-NETWORK", "MessagesLostAndRepeated", LinkConditions.UNRELIABLE, MapReduceScenarios::unreliable),
+        of("MR-SYNCS", "JobWithSlowSyncs", LinkConditions.RELIABLE, MapReduceScenarios::slowSyncs),
         of("MR-CHAOS", "EverythingAtOnce", LinkConditions.UNRELIABLE, MapReduceScenarios::chaos));
   }
 
@@ -93,6 +94,14 @@ public final class MapReduceScenarios {
     jobs.submit("a");
     jobs.submit("b");
     awaitSuccess(jobs, 2);
+  }
+
+  /** A task that waits for the log looks slow, so it may get a backup copy. */
+  private static void slowSyncs(MapReduceSimulation jobs) {
+    jobs.submit("a");
+    jobs.world().advance(Duration.ofMillis(jobs.world().random().nextLong(3_000)));
+    jobs.world().slowAllSyncs(3_500);
+    awaitSuccess(jobs, 1);
   }
 
   private static void unreliable(MapReduceSimulation jobs) {

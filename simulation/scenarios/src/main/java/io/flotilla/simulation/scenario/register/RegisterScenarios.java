@@ -52,7 +52,8 @@ public final class RegisterScenarios {
         RegisterStory.of("PX7", "AcceptorsAreRepaired", 0, RegisterScenarios::repair),
         new Scenario("PX8", "RegistersAtLevelOne", RegisterScenarios::levelOne),
         new Scenario("PX9", "RegistersAfterRecover", RegisterScenarios::recover),
-        RegisterStory.of("PX10", "RegistersBesideAWitness", 0, RegisterScenarios::witness).withWitnesses(3)),
+        RegisterStory.of("PX10", "RegistersBesideAWitness", 0, RegisterScenarios::witness).withWitnesses(3),
+        RegisterStory.of("PX21", "RegistersWithSlowSyncs", 0, RegisterScenarios::slowSyncs)),
         PaxosScenarios.all().stream()).toList();
   }
 
@@ -146,6 +147,14 @@ public final class RegisterScenarios {
     story.world.node("n2").disk().become(DiskConditions.FAST.with(DiskConditions.Space.NONE));
     story.put("n1", NAME);
     story.get("n3", NAME);
+  }
+
+  /** Both phases fit into the request's limit only if no sync is wasted. */
+  private static void slowSyncs(RegisterStory story) {
+    story.put("n1", NAME);
+    story.world.slowAllSyncs(1_500);
+    THREE.forEach(node -> story.put(node, NAME));
+    story.get("n2", NAME);
   }
 
   /** One disk is always slower than a proposer's first timeout. */

@@ -8,6 +8,7 @@ import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.Slowdown;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ final class RegisterSwarm {
       return;
     }
     Node other = anyNode();
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(9)) {
       case 0 -> forAWhile(node::crash, () -> startIfDown(node));
       case 1 -> forAWhile(node::pause, node::resume);
       case 2 -> forAWhile(() -> world.network().disconnect(node), () -> world.network().reconnect(node));
@@ -66,6 +67,7 @@ final class RegisterSwarm {
       case 4 -> forAWhile(() -> node.disk().become(badDisk()), () -> node.disk().become(DiskConditions.FAST));
       case 5 -> story.cluster.placement(node.id()).drain(other.id(), Duration.ZERO);
       case 6 -> story.cluster.admin(node.id()).changeMembers(Registry.META, someNodes(), new TreeSet<>());
+      case 7 -> forAWhile(() -> node.slowdowns().begin(Slowdown.any(random)), node.slowdowns()::endAll);
       default -> forAWhile(() -> story.hold((_, _) -> random.nextInt(3) == 0), () -> {
         story.holdNothing();
         story.release();

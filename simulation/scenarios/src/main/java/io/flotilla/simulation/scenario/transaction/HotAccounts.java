@@ -96,7 +96,7 @@ final class HotAccounts {
     Claim exact = new Claim(owner, Duration.ofNanos(ageNanos).toMillis(), false);
     byte[] payload = KvCommand.CODEC.encode(
         new VoteCommand.Prepare(prepare.part(), prepare.parts(), exact, prepare.write(), prepare.positions()));
-    return new GroupRequest(request.groupId(), request.kind(), payload, request.limit(), request.waitsForRoom());
+    return new GroupRequest(request.groupId(), request.kind(), payload, request.limit(), request.waitsForRoom(), request.reportsException());
   }
 
   /** Level 1 has no add. There, the batch only locks the accounts. */

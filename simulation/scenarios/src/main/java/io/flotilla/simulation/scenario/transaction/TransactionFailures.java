@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One scenario for each cell of the table of failures in {@code docs/transactions.md}: three failures after each of six steps. */
+/**
+ * One scenario for each cell of the table of failures in {@code docs/transactions.md}: three failures after each of six steps. Two more
+ * have slow syncs.
+ */
 public final class TransactionFailures {
   private enum Step {
     SOME_READS("SomeReads"), SOME_PREPARES("SomePrepares"), ALL_VOTES("AllVotes"), THE_ANSWER("TheAnswer"), SOME_COMMITS("SomeCommits"),
@@ -66,6 +69,8 @@ public final class TransactionFailures {
       all.add(of(all.size() + 1, "LeaderDies", step, 4, TransactionFailures::leaderDies));
       all.add(of(all.size() + 1, "MajorityDies", step, 5, TransactionFailures::majorityDies));
     }
+    all.add(of(all.size() + 1, "CoordinatorDiesWithSlowSyncs", Step.SOME_PREPARES, 3, TransactionFailures::resolveWithSlowSyncs));
+    all.add(of(all.size() + 1, "CoordinatorDiesWithSlowSyncs", Step.THE_ANSWER, 3, TransactionFailures::resolveWithSlowSyncs));
     return all;
   }
 
@@ -83,6 +88,14 @@ public final class TransactionFailures {
     }
     story.gate.open();
     expectCommitted();
+  }
+
+  private void resolveWithSlowSyncs() {
+    story.world.slowAllSyncs(2_000);
+    require(story.world.kernel().until(() -> story.cluster.votes().isSettled(), Duration.ofMinutes(1)), "Locks end",
+        "the transaction is not finished while the syncs are slow");
+    story.world.nodes().forEach(node -> node.slowdowns().endAll());
+    coordinatorDies();
   }
 
   private void leaderDies() {
