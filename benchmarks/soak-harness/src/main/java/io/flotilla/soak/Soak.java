@@ -114,6 +114,9 @@ final class Soak {
     if (!isAnyRuleBroken()) {
       play(schedule.beginFirstPhase(), "first-half");
     }
+    if (!isAnyRuleBroken()) {
+      play(schedule.electWithSlowSyncs(), "first-half");
+    }
     while (!isAnyRuleBroken() && Time.nowNanos() < beganNanos + length.toNanos() / 3) {
       play(schedule.next(), "first-half");
     }

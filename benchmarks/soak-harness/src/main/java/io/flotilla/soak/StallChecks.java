@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Checks the cluster while a disk is frozen or a log is blocked. The faults last until these checks have ended. */
+/** Checks the cluster while a disk is frozen or slow, or a log is blocked. The faults last until these checks have ended. */
 final class StallChecks {
   /** It includes the clients' timeouts and their backoff, and perhaps the start of the fourth node. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -19,7 +19,7 @@ final class StallChecks {
   private final Load load;
   private final Rule reports = new Rule("A node with a frozen disk is not ready within %d s, and says why"
       .formatted(LIMIT.toSeconds()), "frozen disks");
-  private final Rule progress = new Rule("During a frozen disk or a blocked log, each node with a working disk answers its clients within %d s"
+  private final Rule progress = new Rule("During a frozen disk, slow syncs or a blocked log, each node that can write answers within %d s"
       .formatted(LIMIT.toSeconds()), "rounds");
 
   StallChecks(Cluster cluster, Load load) {
@@ -37,10 +37,11 @@ final class StallChecks {
     for (Host host : frozen) {
       reports.check(Time.holdsWithin(LIMIT, () -> cluster.reportsStall(host)), () -> describe(round));
     }
-    if (round.hasOnlyStalls()) {
+    if (round.demandsProgress()) {
+      List<Host> lost = round.lostHosts().stream().map(cluster::host).toList();
       long sinceNanos = Time.nowNanos();
-      progress.check(Time.holdsWithin(LIMIT, () -> load.lateClients(sinceNanos, frozen).isEmpty()),
-          () -> describe(round) + "\n" + String.join("\n", load.lateClients(sinceNanos, frozen)));
+      progress.check(Time.holdsWithin(LIMIT, () -> load.lateClients(sinceNanos, lost).isEmpty()),
+          () -> describe(round) + "\n" + String.join("\n", load.lateClients(sinceNanos, lost)));
     }
   }
 

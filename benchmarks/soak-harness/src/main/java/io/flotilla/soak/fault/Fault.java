@@ -28,7 +28,7 @@ public sealed interface Fault {
       case Pause pause -> pause.host().equals(frozen);
       case FullDisk full -> full.host().equals(frozen);
       case PowerCut cut -> cut.hosts().contains(frozen);
-      case Partition _, FrozenDisk _, BlockedLog _, ClockJump _ -> false;
+      case Partition _, FrozenDisk _, SlowSyncs _, BlockedLog _, ClockJump _ -> false;
     };
   }
 
@@ -224,6 +224,38 @@ public sealed interface Fault {
     @Override
     public void end(Cluster cluster) throws IOException, InterruptedException {
       cluster.host(host).disk().thaw();
+    }
+  }
+
+  record SlowSyncs(List<String> hosts, Duration delay) implements Fault {
+    public SlowSyncs {
+      hosts = List.copyOf(hosts);
+    }
+
+    @Override
+    public Family family() {
+      return Family.DISK_OR_CLOCK;
+    }
+
+    @Override
+    public String description() {
+      return "syncs of %d ms at %s".formatted(delay.toMillis(), hosts.size() == 1 ? hosts.getFirst() : "all hosts");
+    }
+
+    @Override
+    public void begin(Cluster cluster) throws IOException {
+      set(cluster, delay);
+    }
+
+    @Override
+    public void end(Cluster cluster) throws IOException {
+      set(cluster, Duration.ZERO);
+    }
+
+    private void set(Cluster cluster, Duration next) throws IOException {
+      for (String host : hosts) {
+        cluster.host(host).syncDelay().set(next);
+      }
     }
   }
 

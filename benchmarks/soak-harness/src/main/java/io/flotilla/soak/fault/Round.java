@@ -26,9 +26,20 @@ public record Round(List<Fault> faults, Chore chore, Duration gap, Duration hold
     return faults.stream().flatMap(fault -> fault instanceof Fault.FrozenDisk(String host) ? Stream.of(host) : Stream.empty()).toList();
   }
 
-  /** Such a round leaves a healthy majority, because it freezes at most one disk. */
-  public boolean hasOnlyStalls() {
-    return faults.stream().allMatch(fault -> fault instanceof Fault.FrozenDisk || fault instanceof Fault.BlockedLog);
+  /** The hosts that cannot answer, because their disk is frozen or their node is killed. */
+  public List<String> lostHosts() {
+    Stream<String> killed = faults.stream().flatMap(fault -> fault instanceof Fault.Crash(String host) ? Stream.of(host) : Stream.empty());
+    return Stream.concat(frozenHosts().stream(), killed).toList();
+  }
+
+  /** Whether the hosts that are not lost are a majority, and must answer while the faults last. */
+  public boolean demandsProgress() {
+    return lostHosts().size() < 2 && faults.stream().anyMatch(Round::isStall)
+        && faults.stream().allMatch(fault -> isStall(fault) || fault instanceof Fault.Crash);
+  }
+
+  private static boolean isStall(Fault fault) {
+    return fault instanceof Fault.FrozenDisk || fault instanceof Fault.SlowSyncs || fault instanceof Fault.BlockedLog;
   }
 
   public String description() {

@@ -5,6 +5,7 @@ import io.flotilla.soak.host.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -19,9 +20,13 @@ import java.util.stream.Stream;
  */
 public final class Schedule {
   private static final List<Duration> JUMPS = List.of(Duration.ofSeconds(30), Duration.ofHours(2), Duration.ofDays(3));
+  /** An object's write needs several syncs in a row, and must end within its client's timeout. */
+  private static final Duration SLOWEST_SYNC = Duration.ofMillis(750);
+  private static final List<String> ALL_HOSTS = Stream.concat(Cluster.PERMANENT.stream(), Stream.of("n4")).toList();
 
   private enum Kind {
-    CRASH, PAUSE, POWER_OF_ONE, POWER_OF_MANY, ALONE, ONE_WAY, ONE_LINK, LOSSY, LINK_PORT, FULL_DISK, FROZEN_DISK, BLOCKED_LOG, CLOCK
+    CRASH, PAUSE, POWER_OF_ONE, POWER_OF_MANY, ALONE, ONE_WAY, ONE_LINK, LOSSY, LINK_PORT, FULL_DISK, FROZEN_DISK, SLOW_DISK,
+    SLOW_DISKS, BLOCKED_LOG, CLOCK
   }
 
   private enum Task { NOTHING, FOURTH, MOVE, BACKUP }
@@ -81,6 +86,11 @@ public final class Schedule {
     return timed(List.of(new Fault.BlockedLog(host), new Fault.FrozenDisk(host)), new Chore.Nothing());
   }
 
+  /** Returns the second round of each run. The groups that the killed node has led must elect with slow syncs. */
+  public Round electWithSlowSyncs() {
+    return timed(List.of(new Fault.SlowSyncs(ALL_HOSTS, SLOWEST_SYNC), new Fault.Crash(any(mortal))), new Chore.Nothing());
+  }
+
   public Round next() {
     return round(kinds.draw(), tasks::draw);
   }
@@ -123,12 +133,13 @@ public final class Schedule {
 
   /** Power cuts come only from the deck, because the restarts after them take most of a run's time. */
   private static boolean mayOverlap(Kind main, Kind second) {
-    return second != main && second != Kind.POWER_OF_ONE && second != Kind.POWER_OF_MANY;
+    boolean areBothSlow = EnumSet.of(main, second).equals(EnumSet.of(Kind.SLOW_DISK, Kind.SLOW_DISKS));
+    return second != main && !areBothSlow && second != Kind.POWER_OF_ONE && second != Kind.POWER_OF_MANY;
   }
 
   private Fault fault(Kind kind) {
     String host = any(Cluster.PERMANENT);
-    List<String> others = Stream.concat(without(host, Cluster.PERMANENT).stream(), Stream.of("n4")).toList();
+    List<String> others = without(host, ALL_HOSTS);
     return switch (kind) {
       case CRASH -> new Fault.Crash(any(mortal));
       case PAUSE -> new Fault.Pause(host);
@@ -141,9 +152,15 @@ public final class Schedule {
       case LINK_PORT -> new Fault.Partition(Shape.LINK_PORT, host, others);
       case FULL_DISK -> new Fault.FullDisk(any(mortal));
       case FROZEN_DISK -> new Fault.FrozenDisk(host);
+      case SLOW_DISK -> slowSyncs(List.of(host));
+      case SLOW_DISKS -> slowSyncs(ALL_HOSTS);
       case BLOCKED_LOG -> new Fault.BlockedLog(host);
       case CLOCK -> new Fault.ClockJump(host, any(JUMPS).multipliedBy(random.nextBoolean() ? 1 : -1));
     };
+  }
+
+  private Fault slowSyncs(List<String> hosts) {
+    return new Fault.SlowSyncs(hosts, Duration.ofMillis(random.nextLong(1, SLOWEST_SYNC.toMillis())));
   }
 
   private Chore chore(Task task) {

@@ -3,9 +3,11 @@ package io.flotilla.soak.host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
 /** A machine with one node. */
-public record Host(String name, Network network, Disk disk, WallClock clock, NodeProcess node) {
+public record Host(String name, Network network, Disk disk, WallClock clock, SyncDelay syncDelay, NodeProcess node) {
   public static final int HTTP_PORT = 8080;
   public static final int LINK_PORT = 7357;
 
@@ -15,8 +17,13 @@ public record Host(String name, Network network, Disk disk, WallClock clock, Nod
     Path folder = Files.createDirectory(setup.work().resolve(name));
     Network network = new Network(number, folder, setup);
     Disk disk = new Disk(number % 2 == 1 ? Disk.Type.XFS : Disk.Type.EXT4, folder);
-    WallClock clock = new WallClock(setup.faketime(), folder);
-    return new Host(name, network, disk, clock, new NodeProcess(name, setup, certificates, network, disk.root().resolve("data"), clock));
+    WallClock clock = new WallClock(folder);
+    SyncDelay syncDelay = new SyncDelay(folder);
+    Map<String, String> preloads = new HashMap<>(Map.of("LD_PRELOAD", setup.faketime() + ":" + setup.slowSync()));
+    preloads.putAll(clock.environment());
+    preloads.putAll(syncDelay.environment());
+    NodeProcess node = new NodeProcess(name, setup, certificates, network, disk.root().resolve("data"), preloads);
+    return new Host(name, network, disk, clock, syncDelay, node);
   }
 
   public String address() {

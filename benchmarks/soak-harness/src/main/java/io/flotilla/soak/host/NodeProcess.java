@@ -22,20 +22,21 @@ public final class NodeProcess {
   private final Certificates certificates;
   private final Network network;
   private final Path data;
-  private final WallClock clock;
+  /** The variables that load and control the libraries for the clock and the syncs. */
+  private final Map<String, String> preloads;
   private final LogPipe log;
   private Path archive;
   /** Null while the node is meant to be down. */
   private Process process;
 
-  NodeProcess(String name, Setup setup, Certificates certificates, Network network, Path data, WallClock clock)
+  NodeProcess(String name, Setup setup, Certificates certificates, Network network, Path data, Map<String, String> preloads)
       throws IOException, InterruptedException {
     this.name = name;
     this.setup = setup;
     this.certificates = certificates;
     this.network = network;
     this.data = data;
-    this.clock = clock;
+    this.preloads = Map.copyOf(preloads);
     log = new LogPipe(setup.work().resolve(name).resolve("output"), setup.logs().resolve(name + ".log"));
     archive = setup.current();
   }
@@ -64,11 +65,8 @@ public final class NodeProcess {
         "--config", setup.nodeConfiguration().toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.entrance()));
-    builder.environment().putAll(clock.environment());
+    builder.environment().putAll(preloads);
     builder.environment().putAll(settings);
-    if (archive.equals(setup.current())) { // The former release lacks this setting. With it, checks run during the faults.
-      builder.environment().put("FLOTILLA_CLUSTER_CHECK_INTERVAL", "20s");
-    }
     builder.environment().putAll(Map.of(
         "SOAK_ADDRESS", network.address(),
         "SOAK_CERTIFICATES", certificates.folder().toString(),

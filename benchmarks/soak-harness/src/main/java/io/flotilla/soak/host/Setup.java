@@ -39,6 +39,10 @@ public record Setup(Path work, Path logs, Path faketime, Duration roundTrip) {
     return archive.resolve("bin/flotilla");
   }
 
+  Path slowSync() {
+    return work.resolve("slow-sync.so");
+  }
+
   Path nodeConfiguration() {
     return work.resolve("node.conf");
   }

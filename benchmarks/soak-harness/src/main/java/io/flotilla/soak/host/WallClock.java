@@ -10,11 +10,9 @@ import java.util.Map;
 
 /** The time of day that a host's node sees, through libfaketime. The monotonic clock stays correct. */
 public final class WallClock {
-  private final Path library;
   private final Path file;
 
-  WallClock(Path library, Path folder) throws IOException {
-    this.library = library;
+  WallClock(Path folder) throws IOException {
     file = folder.resolve("clock");
     set(Duration.ZERO);
   }
@@ -27,7 +25,6 @@ public final class WallClock {
 
   Map<String, String> environment() {
     return Map.of(
-        "LD_PRELOAD", library.toString(),
         "FAKETIME_TIMESTAMP_FILE", file.toString(),
         "FAKETIME_CACHE_DURATION", "1",
         "FAKETIME_DONT_FAKE_MONOTONIC", "1",

@@ -26,13 +26,24 @@ class ScheduleTest {
   }
 
   @Test
-  void fourteenRoundsHaveEachKindOfFaultAndChore() {
+  void sixteenRoundsHaveEachKindOfFaultAndChore() {
     for (long seed = 0; seed < 200; seed++) {
-      List<Round> rounds = next(new Schedule(seed, KEYS), 14);
+      List<Round> rounds = next(new Schedule(seed, KEYS), 16);
 
       assertThat(faultsOf(rounds).<Class<?>>map(Fault::getClass)).contains(Fault.class.getPermittedSubclasses());
       assertThat(rounds.stream().<Class<?>>map(round -> round.chore().getClass())).contains(Chore.class.getPermittedSubclasses());
     }
+  }
+
+  @Test
+  void theNodesThatAreLeftMustAnswerDuringSlowSyncs() {
+    Round round = new Schedule(7, KEYS).electWithSlowSyncs();
+
+    assertThat(round.description()).matches("syncs of 750 ms at all hosts; kill -9 of n[123]");
+    assertThat(round.demandsProgress()).isTrue();
+    assertThat(round.lostHosts()).hasSize(1);
+    assertThat(faultsOf(next(new Schedule(7, KEYS), 16)).map(Fault::description))
+        .anyMatch(fault -> fault.matches("syncs of .* at n[123]")).anyMatch(fault -> fault.matches("syncs of .* at all hosts"));
   }
 
   @Test
