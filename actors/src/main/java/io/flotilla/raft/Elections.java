@@ -16,7 +16,9 @@ final class Elections {
    * <p>The timeout does not cover syncs. So a server with pending writes waits again. Otherwise, on a slow disk, it would
    * begin the next term before its vote or its request for votes is sent, and no election would ever end.
    */
-  static Step onElectionTimeout(RaftState state, long nowNanos) {
+  static Step onElectionTimeout(RaftState before, long nowNanos) {
+    boolean isElecting = before.leaderId().isEmpty() && !before.isStalled();
+    RaftState state = before.withWrites(isElecting ? before.writes().afterTimeout() : before.writes().withoutOwedTimeouts());
     return switch (state.role()) {
       case Role.Leader _ -> Step.to(state);
       case Role.Follower follower when !mayCampaign(state) || follower.installing() ->
@@ -26,7 +28,7 @@ final class Elections {
       case Role.Follower follower when Contacts.isLeaderAlive(state, nowNanos) ->
         Step.to(state, Contacts.remainingTime(state, follower, nowNanos));
       case Role.Follower _, Role.PreCandidate _, Role.Candidate _ ->
-        state.writes().arePending() ? Step.to(state, RoleChanges.electionTimer(state)) : RoleChanges.becomePreCandidate(state);
+        state.writes().delayElection() ? Step.to(state, RoleChanges.electionTimer(state)) : RoleChanges.becomePreCandidate(state);
     };
   }
 
@@ -76,14 +78,16 @@ final class Elections {
    * keeps its election timer running, and a server refuses lower-ranked ones only until it is refused itself or asks again.
    *
    * <p>A server with pending writes refuses. A pre-vote needs no disk, so it would overtake a vote that is being synced, and
-   * the next term would drop that vote. A hung disk blocks no election by this, because it could not sync a vote either.
+   * the next term would drop that vote. It also refuses for a while after a slow vote. Otherwise the first voters and a rival
+   * candidate would begin the next term before the last vote arrives. A hung disk blocks no election by this,
+   * because it could not sync a vote either.
    */
   static Step onPreVote(RaftState state, RaftMessage.PreVote preVote, long nowNanos) {
     boolean outranked = outranks(preVote, state);
     boolean insists = !outranked && state.role() instanceof Role.PreCandidate asking && asking.insists();
     boolean granted = preVote.term() > state.currentTerm() && !Contacts.isLeaderAlive(state, nowNanos) && !insists
         && isUpToDate(state, preVote.lastLogTerm(), preVote.lastLogIndex()) && !state.isStalled()
-        && !state.writes().arePending();
+        && !state.writes().delayElection();
     boolean givesWay = granted && outranked && state.role() instanceof Role.PreCandidate;
     RaftMessage answer = granted
         ? new RaftMessage.PreVoteGranted(preVote.term(), state.self())

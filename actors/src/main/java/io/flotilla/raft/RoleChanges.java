@@ -114,7 +114,8 @@ final class RoleChanges {
         WitnessFeed.first(nextIndex, byTransfer, nowNanos), Offers.NONE);
     // The log may end with an earlier leader's command that is later than any time this server has heard.
     GroupTime time = new GroupTime(Math.max(state.time().millis(), state.log().lastTimeMillis()), nowNanos);
-    return Step.to(state.withRole(leader).withTime(time), new Effect.CancelTimer(Timer.ELECTION),
+    RaftState elected = state.withWrites(state.writes().withoutOwedTimeouts());
+    return Step.to(elected.withRole(leader).withTime(time), new Effect.CancelTimer(Timer.ELECTION),
         Replication.heartbeatTimer(state), checkQuorumTimer(state))
         .then(next -> Replication.append(next, List.of(new LogEntry.NoOp(nextIndex, next.currentTerm())), nowNanos));
   }

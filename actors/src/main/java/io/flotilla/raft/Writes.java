@@ -11,8 +11,9 @@ import java.util.List;
  * @param lastWriteNumber the number of the latest requested write
  * @param durableIndex the log is durable up to this index
  * @param pending the unfinished writes, in the order of the requests
+ * @param owedTimeouts the election timeouts that have passed during this election's writes, less those that have passed since
  */
-public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pending) {
+public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pending, int owedTimeouts) {
   /**
    * One write.
    *
@@ -26,18 +27,28 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
   }
 
   static Writes none(long durableIndex) {
-    return new Writes(0, durableIndex, List.of());
+    return new Writes(0, durableIndex, List.of(), 0);
   }
 
-  public boolean arePending() {
-    return !pending.isEmpty();
+  /** True while writes are pending. In an election it stays true for as long again, because other disks may be as slow. */
+  public boolean delayElection() {
+    return !pending.isEmpty() || owedTimeouts > 0;
+  }
+
+  /** Counts an election timeout during an election. */
+  Writes afterTimeout() {
+    return new Writes(lastWriteNumber, durableIndex, pending, pending.isEmpty() ? Math.max(0, owedTimeouts - 1) : owedTimeouts + 1);
+  }
+
+  Writes withoutOwedTimeouts() {
+    return new Writes(lastWriteNumber, durableIndex, pending, 0);
   }
 
   /** Requests another write, after which the log ends at {@code lastIndex}. */
   Writes asked(long lastIndex) {
     List<Pending> more = new ArrayList<>(pending);
     more.add(new Pending(lastWriteNumber + 1, lastIndex, List.of()));
-    return new Writes(lastWriteNumber + 1, durableIndex, more);
+    return new Writes(lastWriteNumber + 1, durableIndex, more, owedTimeouts);
   }
 
   /** Keeps {@code promise} until everything requested so far is durable. Then {@code RaftCore.onPersisted} sends it. */
@@ -48,7 +59,7 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
     List<Effect.Send> promises = new ArrayList<>(last.promises);
     promises.add(promise);
     more.add(new Pending(last.writeNumber, last.lastIndex, promises));
-    return new Writes(lastWriteNumber, durableIndex, more);
+    return new Writes(lastWriteNumber, durableIndex, more, owedTimeouts);
   }
 
   /** The log was truncated from {@code index} on. Entries that pending writes put there no longer count. */
@@ -57,13 +68,13 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
     for (Pending write : pending) {
       cut.add(new Pending(write.writeNumber, Math.min(write.lastIndex, index - 1), write.promises));
     }
-    return new Writes(lastWriteNumber, Math.min(durableIndex, index - 1), cut);
+    return new Writes(lastWriteNumber, Math.min(durableIndex, index - 1), cut, owedTimeouts);
   }
 
   /** Drops the votes and acknowledgements of earlier terms. Their receivers no longer need them. */
   Writes withoutPromises() {
     return new Writes(lastWriteNumber, durableIndex,
-        pending.stream().map(write -> new Pending(write.writeNumber, write.lastIndex, List.of())).toList());
+        pending.stream().map(write -> new Pending(write.writeNumber, write.lastIndex, List.of())).toList(), owedTimeouts);
   }
 
   Writes persistedUpTo(long writeNumber) {
@@ -76,7 +87,7 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
         left.add(write);
       }
     }
-    return new Writes(lastWriteNumber, durable, left);
+    return new Writes(lastWriteNumber, durable, left, owedTimeouts);
   }
 
   /** The promises that {@link #persistedUpTo} releases. */
@@ -93,6 +104,6 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
   /** A snapshot up to {@code lastIncludedIndex} is durable, and the remaining log ends at {@code lastIndex}. */
   Writes withSnapshot(long lastIncludedIndex, long lastIndex) {
     return new Writes(lastWriteNumber, Math.min(Math.max(durableIndex, lastIncludedIndex), lastIndex),
-        truncatedFrom(lastIndex + 1).pending);
+        truncatedFrom(lastIndex + 1).pending, owedTimeouts);
   }
 }

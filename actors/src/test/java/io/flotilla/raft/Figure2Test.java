@@ -279,11 +279,13 @@ class Figure2Test {
     }
 
     @Test
-    void aCandidateGrantsPreVotesOnlyOnceItsOwnVoteIsDurable() {
+    void aCandidateRefusesPreVotesDuringItsSyncAndForAsLongAgain() {
       RaftState waits = electionTimeouts(receive(preCandidate(1, "1"), new RaftMessage.PreVoteGranted(2, N2)).next(), 1);
       RaftMessage.PreVote preVote = new RaftMessage.PreVote(3, N2, 1, 1);
       assertThat(sent(receive(waits, preVote))).containsOnly(new RaftMessage.PreVoteRefused(2, SELF));
-      assertThat(sent(receive(persisted(waits).next(), preVote))).containsOnly(new RaftMessage.PreVoteGranted(3, SELF));
+      RaftState voted = persisted(waits).next();
+      assertThat(sent(receive(voted, preVote))).containsOnly(new RaftMessage.PreVoteRefused(2, SELF));
+      assertThat(sent(receive(electionTimeouts(voted, 1), preVote))).containsOnly(new RaftMessage.PreVoteGranted(3, SELF));
     }
 
     private static RaftState electionTimeouts(RaftState state, int times) {

@@ -71,11 +71,11 @@ public final class ElectionTimers implements Law {
 
   /**
    * Messages from the leader do not restart the timer. When it fires, the follower waits only for the rest of the timeout since it last heard
-   * from the leader. With pending writes, it may wait for another timeout.
+   * from the leader. If its writes delay the election, it may wait for another timeout.
    */
   private static void checkRemaining(Stepped stepped) {
     boolean waits = stepped.fired(Timer.ELECTION) && !stepped.peer().isWitness() && !stepped.after().isStalled()
-        && stepped.after().log().membership().isVoter(stepped.peer()) && stepped.after().writes().pending().isEmpty();
+        && stepped.after().log().membership().isVoter(stepped.peer()) && !stepped.after().writes().delayElection();
     if (waits && stepped.after().role() instanceof Role.Follower follower && follower.incoming().isEmpty()
         && follower.heardLeaderNanos().isPresent()) {
       RaftSettings settings = stepped.after().settings();
