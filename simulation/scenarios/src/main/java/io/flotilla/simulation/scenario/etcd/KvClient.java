@@ -123,12 +123,15 @@ final class KvClient {
 
   // Writes
 
-  private PutRequest putOf(String key, long lease, int paddingBytes) {
+  PutRequest putOf(String key, long lease, int paddingBytes) {
     return new PutRequest(Kv.bytes(key), Kv.bytes("v" + ++lastValue + ".".repeat(paddingBytes)), lease, true, false, false);
   }
 
   CompletableFuture<Answer<PutResponse>> put(Node node, String key, long lease, int paddingBytes) {
-    PutRequest put = putOf(key, lease, paddingBytes);
+    return put(node, putOf(key, lease, paddingBytes));
+  }
+
+  CompletableFuture<Answer<PutResponse>> put(Node node, PutRequest put) {
     return story.call(node, Method.PUT, put, PutResponse.class).whenComplete((answer, _) -> {
       answer.response().ifPresent(response -> checkPut(put, response));
       answer.error().filter(error -> error.code() != Code.UNAVAILABLE).ifPresent(_ -> refused.add(Kv.text(put.value())));
@@ -140,7 +143,9 @@ final class KvClient {
     Optional<Long> written = model.revisionOf(Kv.text(put.value()));
     world.check(written.equals(Optional.of(revision)), LINEARIZABILITY,
         "a put has the revision %d, but in the model %s", revision, written);
-    checkPrevious(KeySpan.only(put.key()), revision, response.prevKv().stream().toList());
+    if (put.prevKv()) {
+      checkPrevious(KeySpan.only(put.key()), revision, response.prevKv().stream().toList());
+    }
   }
 
   private void checkPrevious(KeySpan keys, long revision, List<KeyValue> previous) {

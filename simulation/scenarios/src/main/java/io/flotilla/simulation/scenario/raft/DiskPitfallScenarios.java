@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.raft;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.IncomingSnapshot;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.Role;
@@ -10,6 +11,7 @@ import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.LinkConditions;
+import io.flotilla.simulation.world.Network;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +33,8 @@ public final class DiskPitfallScenarios {
   private static final Duration TWO_HEARTBEATS = Duration.ofMillis(100);
   private static final Duration UNTIL_TRIED_AGAIN = Duration.ofSeconds(11);
   private static final DiskConditions VERY_SLOW = new DiskConditions(Delay.millis(1000, 1500), Delay.micros(20, 100), DiskConditions.Space.ENOUGH);
+  /** Longer than a leader waits for a transfer. */
+  private static final LinkConditions LATE = new LinkConditions(Delay.millis(900, 1100), Delay.micros(50, 150), 0, 0, 0, 0);
   private static final Duration UNTIL_WRITTEN = Duration.ofSeconds(10);   // enough for a write, a snapshot and the write after them
 
   private DiskPitfallScenarios() {}
@@ -173,21 +177,47 @@ public final class DiskPitfallScenarios {
   }
 
   /**
-   * A follower's acknowledgement waits for its disk. Meanwhile the follower loses contact with its leader, and a new term begins. Then the
-   * acknowledgement must not be sent, because it belongs to an old term (§5.1). The leader still hears the other servers, whose logs are as long
-   * as its own. As long as it considers itself the leader, it must not vote for another one.
+   * A follower's acknowledgement waits for its disk, and meanwhile a new term begins. Then the acknowledgement must not be sent, because it
+   * belongs to an old term (§5.1). A server with pending writes joins no pre-vote, so both terms begin by a transfer. The first is to the
+   * other follower. The second is to this one, and its message is late.
+   *
+   * <p>At the end, a leader still hears the other servers, whose logs are as long as its own, but they do not hear it. As long as it
+   * considers itself the leader, it must not vote for another one.
    */
   private static void outlivedPromises(Simulation simulation, RaftProbes raft) {
-    PeerId leader = raft.findLeader();
-    PeerId follower = raft.after(leader, 1);
+    PeerId first = raft.findLeader();
+    PeerId follower = raft.after(first, 1);
+    PeerId second = raft.after(first, 2);
     simulation.runUntil(Simulation::converged, LIMIT);
     simulation.node(follower).disk().become(VERY_SLOW);
-    submit(simulation, raft, leader, 1);
+    submit(simulation, raft, first, 1);
     RaftProbes.await(simulation, follower, "accept an entry", state -> !state.writes().pending().isEmpty());
-    simulation.advance(A_MOMENT);
-    simulation.peers().stream().filter(peer -> !peer.equals(leader))
-        .forEach(peer -> simulation.world().network().cut(simulation.node(leader), simulation.node(peer)));
+    long term = simulation.term(first);
+    var _ = simulation.client().transferLeadership(first, second);
+    RaftProbes.await(simulation, follower, "enter the next term", state -> state.currentTerm() > term);
+    Network network = simulation.world().network();
+    network.disconnect(simulation.node(follower)); // Otherwise the new leader's entries would make the acknowledgement true.
     simulation.advance(UNTIL_WRITTEN);
+    network.heal();
+    simulation.runUntil(Simulation::converged, UNTIL_WRITTEN);
+    simulation.advance(UNTIL_WRITTEN);
+
+    network.setConditions(simulation.node(second), simulation.node(follower), LATE);
+    CompletionStage<ChangeOutcome> transfer = simulation.client().transferLeadership(second, follower);
+    RaftProbes.await(simulation, second, "hand over",
+        state -> state.role() instanceof Role.Leader leading && leading.transfer().filter(Role.Transfer::told).isPresent());
+    network.setConditions(simulation.node(second), simulation.node(follower), LinkConditions.RELIABLE);
+    ChangeOutcome _ = simulation.await(transfer);
+    submit(simulation, raft, second, 1);
+    network.disconnect(simulation.node(first)); // Otherwise a third term would drop the acknowledgement.
+    simulation.advance(UNTIL_WRITTEN);
+    simulation.heal();
+    simulation.runUntil(Simulation::converged, LIMIT);
+
+    PeerId last = raft.findLeader();
+    simulation.peers().stream().filter(peer -> !peer.equals(last))
+        .forEach(peer -> network.cut(simulation.node(last), simulation.node(peer)));
+    simulation.advance(LIMIT);
     simulation.heal();
     simulation.runUntil(Simulation::converged, LIMIT);
   }

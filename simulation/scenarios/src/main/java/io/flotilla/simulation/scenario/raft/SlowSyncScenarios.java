@@ -29,8 +29,9 @@ public final class SlowSyncScenarios {
         of("SS1", "OneSlowerSync", 3, SlowSyncScenarios::oneSlowerSync),
         of("SS2", "FailoverAtEachLatency", 3, SlowSyncScenarios::failoverAtEachLatency),
         of("SS3", "VoterWithHungDisk", 5, SlowSyncScenarios::voterWithHungDisk),
-        of("SS4", "TransferWithSlowSyncs", 3, SlowSyncScenarios::transfer),
-        of("SS5", "OnlyVoterWithSlowSyncs", 1, SlowSyncScenarios::onlyVoter));
+        of("SS4", "TransferWithSlowSyncs", 5, SlowSyncScenarios::transfers),
+        of("SS5", "OnlyVoterWithSlowSyncs", 1, SlowSyncScenarios::onlyVoter),
+        of("SS6", "RivalsWithSlowSyncs", 7, SlowSyncScenarios::rivals));
   }
 
   private static Scenario of(String id, String title, int voters, Consumer<SlowSyncScenarios> plot) {
@@ -76,13 +77,21 @@ public final class SlowSyncScenarios {
     progress.expectCommandWithin(ELECTION_TIMEOUT.multipliedBy(4));
   }
 
+  private void transfers() {
+    transfer(100);
+    group.runUntil(Simulation::converged, LIMIT);
+    transfer(2_000);
+  }
+
   /** The target and its voters sync once each. The caller learns the outcome, although that takes several election timeouts. */
-  private void transfer() {
-    Duration sync = slowAll(2_000).delay();
+  private void transfer(int syncMillis) {
+    Duration sync = slowAll(syncMillis).delay();
     long beganNanos = group.world().nowNanos();
-    ChangeOutcome outcome = group.await(group.client().transferLeadership(leader(), follower()));
+    PeerId target = follower();
+    ChangeOutcome outcome = group.await(group.client().transferLeadership(leader(), target));
+    group.runUntil(_ -> group.leaders().contains(target), LIMIT);
     Duration time = Duration.ofNanos(group.world().nowNanos() - beganNanos);
-    require(outcome instanceof ChangeOutcome.Done && time.compareTo(sync.multipliedBy(2).plus(ELECTION_TIMEOUT)) < 0,
+    require(outcome instanceof ChangeOutcome.Done && time.compareTo(sync.multipliedBy(5).dividedBy(2)) < 0,
         SlowProgress.LAW, "the transfer ends with %s after %s", outcome, time);
   }
 
@@ -92,6 +101,22 @@ public final class SlowSyncScenarios {
     group.crash(only);
     group.restart(only);
     progress.expectCommand();
+  }
+
+  /** Six servers often have two candidates. With the first voters, these have a majority of pre-votes before all votes are synced. */
+  private void rivals() {
+    SlowProgress progress = slowAll(3_000);
+    long term = group.term(leader());
+    int kills = 10;
+    for (int round = 0; round < kills; round++) {
+      PeerId killed = leader();
+      group.crash(killed);
+      progress.expectCommand();
+      group.restart(killed);
+      group.runUntil(Simulation::converged, LIMIT);
+    }
+    long terms = group.term(leader()) - term;
+    require(terms <= kills + kills / 2, SlowProgress.LAW, "%d elections take %d terms", kills, terms);
   }
 
   private SlowProgress slowAll(long syncMillis) {

@@ -55,7 +55,7 @@ final class MixedBatchScenarios {
     Node leader = story.leader();
     List<Call> calls = new ArrayList<>();
     gateway.pause();
-    client.send(story.set(PATH)); // The others wait for this write, and then leave together.
+    Call first = client.send(story.set(PATH)); // The others wait for this write, and then leave together.
     story.advance(1);
     for (SimulatedClient each : crowd) {
       calls.add(each.send(story.set(PATH)));
@@ -63,8 +63,9 @@ final class MixedBatchScenarios {
     }
     story.advance(1);
     gateway.resume();
+    story.expectAnswer(first, Wire.OK);
+    world.network().cut(leader, gateway); // So the gateway's own replica cannot answer the batches either.
     story.expect(() -> calls.stream().anyMatch(call -> call.effect.isPresent()), "no batch is applied");
-    world.network().cut(leader, gateway);
     leader.crash();
     calls.forEach(call -> story.expectAnswer(call, Wire.OK));
     story.end();
