@@ -203,7 +203,8 @@ class SickNodeTest {
     int httpPort = LocalCluster.freePorts(2);
     CountDownLatch release = new CountDownLatch(1);
     Config config = ConfigFactory.parseString(ports() + """
-        flotilla { persistence.directory = "%s", http { enabled = on, port = %d }, remoting.port = %d, raft.stall-timeout = 1 s }
+        flotilla { persistence.directory = "%s", http { enabled = on, port = %d }, remoting.port = %d }
+        flotilla.raft { stall-timeout = 1 s, max-state-size = 64 MiB }
         """.formatted(folder.resolve("data"), httpPort, httpPort + 1));
     try (FlotillaNode node = FlotillaNode.builder(config).machine("hung", () -> new HangingMachine(release))
         .startTimeout(Await.LIMIT).start(); NodeProcess rest = new NodeProcess(folder, "n1", httpPort)) {
