@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  */
 public final class Schedule {
   private static final List<Duration> JUMPS = List.of(Duration.ofSeconds(30), Duration.ofHours(2), Duration.ofDays(3));
-  /** An object's write needs several syncs in a row, and must end within its client's timeout. */
-  private static final Duration SLOWEST_SYNC = Duration.ofMillis(750);
+  /** A contended register, transaction or lock needs many syncs in a row, within its client's timeout or its lease. */
+  private static final Duration SLOWEST_SYNC = Duration.ofMillis(200);
   private static final List<String> ALL_HOSTS = Stream.concat(Cluster.PERMANENT.stream(), Stream.of("n4")).toList();
 
   private enum Kind {
