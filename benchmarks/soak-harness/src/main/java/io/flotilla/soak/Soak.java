@@ -110,11 +110,10 @@ final class Soak {
   }
 
   private void playSchedule(Duration length) throws IOException, InterruptedException, TimeoutException {
+    long beganNanos = Time.nowNanos();
     if (!isAnyRuleBroken()) {
       play(schedule.beginFirstPhase(), "first-half");
     }
-    // The length does not include that round. Otherwise a short run would leave no time for the operator's tasks.
-    long beganNanos = Time.nowNanos();
     if (!isAnyRuleBroken()) {
       play(schedule.electWithSlowSyncs(), "first-half");
     }

@@ -86,9 +86,12 @@ public final class Schedule {
     return timed(List.of(new Fault.BlockedLog(host), new Fault.FrozenDisk(host)), new Chore.Nothing());
   }
 
-  /** Returns the second round of each run. The groups that the killed node has led must elect with slow syncs. */
+  /**
+   * Returns the second round of each run. The groups that the killed node has led must elect with slow syncs. A shard moves meanwhile, so
+   * even the shortest run has a task of the operator.
+   */
   public Round electWithSlowSyncs() {
-    return timed(List.of(new Fault.SlowSyncs(ALL_HOSTS, SLOWEST_SYNC), new Fault.Crash(any(mortal))), new Chore.Nothing());
+    return timed(List.of(new Fault.SlowSyncs(ALL_HOSTS, SLOWEST_SYNC), new Fault.Crash(any(mortal))), chore(Task.MOVE));
   }
 
   public Round next() {

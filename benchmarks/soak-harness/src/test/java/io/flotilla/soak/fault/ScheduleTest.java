@@ -39,7 +39,8 @@ class ScheduleTest {
   void theNodesThatAreLeftMustAnswerDuringSlowSyncs() {
     Round round = new Schedule(7, KEYS).electWithSlowSyncs();
 
-    assertThat(round.description()).matches("syncs of 200 ms at all hosts; kill -9 of n[123]");
+    assertThat(round.description()).matches("syncs of 200 ms at all hosts; kill -9 of n[123]; .+");
+    assertThat(round.chore()).isInstanceOf(Chore.MoveShard.class);
     assertThat(round.demandsProgress()).isTrue();
     assertThat(round.lostHosts()).hasSize(1);
     assertThat(faultsOf(next(new Schedule(7, KEYS), 16)).map(Fault::description))
