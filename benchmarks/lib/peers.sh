@@ -44,7 +44,7 @@ start_etcd_server() { # its number
     --initial-cluster "e1=http://$(server_address 1):27481,e2=http://$(server_address 2):27482,e3=http://$(server_address 3):27483" \
     --listen-client-urls "$url:2747$1" --advertise-client-urls "$url:2747$1" \
     --listen-peer-urls "$url:2748$1" --initial-advertise-peer-urls "$url:2748$1" \
-    --quota-backend-bytes 8000000000 > "$WORK/etcd$1.log" 2>&1 &
+    --quota-backend-bytes 64000000000 > "$WORK/etcd$1.log" 2>&1 &
   PEER_PIDS="$PEER_PIDS $!"
   echo $! > "$WORK/etcd$1.pid"
 }

@@ -1,0 +1,132 @@
+import module java.base;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.etcd.jetcd.api.PutRequest;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.*;
+
+/** The three protocols of {@link SustainedWrites}. */
+final class WritePipelines {
+  private WritePipelines() {}
+
+  /** Any error ends the load. */
+  static final class Etcd implements SustainedWrites.Pipeline {
+    private final BareGrpc grpc;
+    private final Queue<BareGrpc.Call> calls = new ArrayDeque<>();
+
+    Etcd(Socket socket) throws IOException {
+      grpc = new BareGrpc(socket);
+    }
+
+    @Override
+    public void send(long key, byte[] value) throws IOException {
+      calls.add(grpc.start("KV/Put", PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("load/" + key))
+          .setValue(UnsafeByteOperations.unsafeWrap(value)).build()));
+    }
+
+    @Override
+    public boolean await() throws IOException {
+      calls.remove().next();
+      return true;
+    }
+  }
+
+  static final class Rest implements SustainedWrites.Pipeline {
+    private final BareHttp http;
+
+    Rest(Socket socket) throws IOException {
+      http = new BareHttp(socket);
+    }
+
+    @Override
+    public void send(long key, byte[] value) throws IOException {
+      http.send("PUT", "/v1/kv/load/" + key, Map.of(), new String(value, StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public boolean await() throws IOException {
+      try {
+        http.response();
+        return true;
+      } catch (ProtocolException _) {
+        return false;
+      }
+    }
+  }
+
+  /** Both systems keep their znodes in the heap, so the keys share a fixed number of them. */
+  static final class ZooKeeper implements SustainedWrites.Pipeline {
+    private static final int ZNODES = 500;
+    private static final int SESSION_MILLIS = 30_000;
+    private static final int ANY_VERSION = -1;
+    /** A reply begins with its xid and a zxid. */
+    private static final int ERROR_OFFSET = 12;
+
+    private final DataInputStream in;
+    private final OutputStream out;
+    private final ByteArrayOutputStream frame = new ByteArrayOutputStream();
+    private int xid;
+
+    ZooKeeper(Socket socket, boolean createsZnodes) throws IOException {
+      in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+      out = new BufferedOutputStream(socket.getOutputStream(), 1 << 17);
+      write(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false));
+      readError();
+      if (createsZnodes) {
+        createZnodes();
+      }
+    }
+
+    private void createZnodes() throws IOException {
+      for (int key = 0; key < ZNODES; key++) {
+        write(new RequestHeader(++xid, OpCode.create), new CreateRequest(pathOf(key), new byte[0], Ids.OPEN_ACL_UNSAFE, 0));
+      }
+      for (int key = 0; key < ZNODES; key++) {
+        Code error = Code.get(readError());
+        if (error != Code.OK && error != Code.NODEEXISTS) {
+          throw new IOException("cannot create %s: %s".formatted(pathOf(key), error));
+        }
+      }
+    }
+
+    private static String pathOf(long key) {
+      return "/load" + key % ZNODES;
+    }
+
+    @Override
+    public void send(long key, byte[] value) throws IOException {
+      write(new RequestHeader(++xid, OpCode.setData), new SetDataRequest(pathOf(key), value, ANY_VERSION));
+    }
+
+    @Override
+    public boolean await() throws IOException {
+      return readError() == 0;
+    }
+
+    /** Otherwise the session would expire during a later measurement. */
+    @Override
+    public void finish() throws IOException {
+      write(new RequestHeader(++xid, OpCode.closeSession));
+      readError();
+    }
+
+    private void write(Record... records) throws IOException {
+      frame.reset();
+      for (Record record : records) {
+        record.serialize(BinaryOutputArchive.getArchive(frame), "");
+      }
+      new DataOutputStream(out).writeInt(frame.size());
+      frame.writeTo(out);
+    }
+
+    private int readError() throws IOException {
+      out.flush();
+      return ByteBuffer.wrap(in.readNBytes(in.readInt())).getInt(ERROR_OFFSET);
+    }
+  }
+}
