@@ -1,11 +1,13 @@
 package io.flotilla.codec;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Writes numbers and byte strings into an array that grows as needed. Not thread-safe. */
 public final class ByteWriter {
   private byte[] bytes;
   private int size;
+  private Optional<Splices> splices = Optional.empty();
 
   /** Creates a writer whose array grows only beyond {@code expectedBytes}. */
   public ByteWriter(int expectedBytes) {
@@ -47,12 +49,26 @@ public final class ByteWriter {
     return this;
   }
 
+  /** Like {@link #writeBytes}, for an array that does not change before {@link #toByteArray}. */
+  void writeUnchanging(byte[] value) {
+    if (!Splices.isWorthIt(value)) {
+      writeBytes(value);
+      return;
+    }
+    writeVarLong(value.length);
+    splices = splices.or(() -> Optional.of(new Splices()));
+    splices.orElseThrow().add(size, value);
+  }
+
   public int sizeBytes() {
-    return size;
+    return splices.isPresent() ? size + splices.get().sizeBytes() : size;
   }
 
   /** Returns what was written. The array is copied only if it is not completely filled. */
   public byte[] toByteArray() {
+    if (splices.isPresent()) {
+      return splices.get().join(bytes, size);
+    }
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 

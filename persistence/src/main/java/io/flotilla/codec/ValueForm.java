@@ -37,7 +37,7 @@ final class ValueForm extends TypeForm {
       case LONG -> writeNumber(out, (Long) value);
       case DOUBLE -> out.writeLong(Double.doubleToLongBits((Double) value));
       case TEXT -> writeText(out, (String) value);
-      case BYTES -> out.writeBytes((byte[]) value);
+      case BYTES -> out.writeUnchanging((byte[]) value);
       case DURATION -> writeNumber(out, ((Duration) value).toNanos());
       case UUID -> out.writeLong(((UUID) value).getMostSignificantBits()).writeLong(((UUID) value).getLeastSignificantBits());
     }

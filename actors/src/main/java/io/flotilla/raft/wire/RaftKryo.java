@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.flotilla.persistence.kryo.KryoModule;
 import io.flotilla.persistence.kryo.RecordModule;
+import io.flotilla.persistence.kryo.SplicingOutput;
 import io.flotilla.persistence.kryo.Wire;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.LogEntry;
@@ -88,7 +89,7 @@ public final class RaftKryo implements KryoModule {
           number(out, it.index());
           number(out, it.term());
           number(out, it.timeMillis());
-          Wire.writeBytes(out, it.payload());
+          SplicingOutput.writePayload(out, it.payload());
         },
         (_, in) -> new LogEntry.Command(number(in), number(in), number(in), Wire.readBytes(in)));
     add(kryo, 204, RaftLogEvent.Appended.class,
@@ -111,7 +112,7 @@ public final class RaftKryo implements KryoModule {
     add(kryo, 211, Request.Propose.class,
         (_, out, it) -> {
           number(out, it.requestId());
-          Wire.writeBytes(out, it.command());
+          SplicingOutput.writePayload(out, it.command());
           out.writeBoolean(it.reclaims());
         },
         (_, in) -> new Request.Propose(number(in), Wire.readBytes(in), in.readBoolean()));
@@ -133,13 +134,13 @@ public final class RaftKryo implements KryoModule {
         (_, out, it) -> {
           number(out, it.requestId());
           number(out, it.index());
-          Wire.writeBytes(out, it.result());
+          SplicingOutput.writePayload(out, it.result());
         },
         (_, in) -> new Reply.Applied(number(in), number(in), Wire.readBytes(in)));
     add(kryo, 215, Reply.Answered.class,
         (_, out, it) -> {
           number(out, it.requestId());
-          Wire.writeBytes(out, it.result());
+          SplicingOutput.writePayload(out, it.result());
         },
         (_, in) -> new Reply.Answered(number(in), Wire.readBytes(in)));
   }

@@ -16,6 +16,7 @@ final class Frames {
   private static final byte PONG = 4;
   /** The length, the silence and the kind. */
   private static final int FIXED_BYTES = 2 * Integer.BYTES + 1;
+  private static final int MAX_COPIED_BYTES = 16 << 10;
 
   private Frames() {}
 
@@ -53,7 +54,7 @@ final class Frames {
   }
 
   /**
-   * Takes the next frame. If it is incomplete, nothing is taken.
+   * Takes the next frame. If it is incomplete, nothing is taken. The content of a message is valid only until {@code in} changes.
    *
    * @throws CorruptedFrameException the bytes are not a frame of at most {@code maxBytes}
    */
@@ -68,9 +69,7 @@ final class Frames {
     if (in.readableBytes() - Integer.BYTES < length) {
       return Optional.empty();
     }
-    byte[] bytes = new byte[length];
-    in.skipBytes(Integer.BYTES).readBytes(bytes);
-    ByteBuffer body = ByteBuffer.wrap(bytes);
+    ByteBuffer body = take(in.skipBytes(Integer.BYTES), length);
     int silenceMillis = require(body, Integer.BYTES).getInt();
     if (silenceMillis < 0) {
       throw new CorruptedFrameException("a frame has a silence of %d ms: must not be negative".formatted(silenceMillis));
@@ -80,6 +79,16 @@ final class Frames {
       throw new CorruptedFrameException("%d bytes follow the last field of a frame".formatted(body.remaining()));
     }
     return Optional.of(new Frame.Received(frame, silenceMillis));
+  }
+
+  /** A small frame is copied, because its many fields are quicker to read from an array. */
+  private static ByteBuffer take(ByteBuf in, int length) {
+    if (length > MAX_COPIED_BYTES) {
+      return in.readSlice(length).nioBuffer();
+    }
+    byte[] bytes = new byte[length];
+    in.readBytes(bytes);
+    return ByteBuffer.wrap(bytes);
   }
 
   private static Frame readBody(ByteBuffer body) {

@@ -3,7 +3,6 @@ package io.flotilla.persistence.kryo;
 import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.ByteBufferOutput;
 import com.esotericsoftware.kryo.io.KryoBufferOverflowException;
-import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.Pool;
 import com.typesafe.config.Config;
 import java.nio.BufferOverflowException;
@@ -29,15 +28,10 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
 
   private static final String MODULES = "flotilla.serialization.modules";
   private static final int MAX_POOLED = 32;
-  private static final int INITIAL_BYTES = 4 << 10;
-
-  /** Larger buffers are not kept. Otherwise one large object would occupy the memory forever. */
-  private static final int MAX_KEPT_BYTES = 1 << 20;
-
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
   /** A Kryo instance and its buffers. Used by one thread at a time. */
-  private record Instance(StrictKryo kryo, Output heap, ByteBufferOutput wire, BoundedInput input) {}
+  private record Instance(StrictKryo kryo, SplicingOutput heap, ByteBufferOutput wire, BoundedInput input) {}
 
   private final Pool<Instance> pool;
   private volatile MessageGate gate = MessageGate.OPEN;
@@ -103,7 +97,7 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
       }
       return instance.heap.toBytes();
     } finally {
-      release(instance.heap);
+      instance.heap.release();
       pool.free(instance);
     }
   }
@@ -173,20 +167,12 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
     return false;
   }
 
-  private static void release(Output heap) {
-    if (heap.getBuffer().length > MAX_KEPT_BYTES) {
-      heap.setBuffer(new byte[INITIAL_BYTES], -1);
-    } else {
-      heap.reset();
-    }
-  }
-
   private static Instance instance(List<KryoModule> modules, ExtendedActorSystem system) {
     StrictKryo kryo = new StrictKryo();
     kryo.setClassLoader(system.dynamicAccess().classLoader());
     modules.forEach(module -> module.register(kryo, system));
     new CommonTypes().register(kryo, system);
-    return new Instance(kryo, new Output(INITIAL_BYTES, -1), new ByteBufferOutput(NONE), new BoundedInput());
+    return new Instance(kryo, new SplicingOutput(), new ByteBufferOutput(NONE), new BoundedInput());
   }
 
   private static List<KryoModule> modules(ExtendedActorSystem system) {

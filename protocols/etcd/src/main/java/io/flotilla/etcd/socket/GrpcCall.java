@@ -142,8 +142,9 @@ final class GrpcCall extends PortCall {
     if (isCompressed && Gzip.unpackedBytes(sent) > MAX_QUICK_UNPACKED_BYTES) {
       unpackElsewhere(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(sent)));
     } else {
-      byte[] message = isCompressed ? Gzip.unpack(sent) : ByteBufUtil.getBytes(sent);
-      passOn(requests.decode(method, message), endArrival(message.length));
+      ByteBuffer message = isCompressed ? ByteBuffer.wrap(Gzip.unpack(sent)) : sent.nioBuffer();
+      int sizeBytes = message.remaining();
+      passOn(requests.decode(method, message), endArrival(sizeBytes));
     }
   }
 

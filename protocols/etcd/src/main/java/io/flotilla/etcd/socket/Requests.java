@@ -9,6 +9,7 @@ import io.flotilla.etcd.wire.Protobuf;
 import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -153,8 +154,12 @@ final class Requests {
   }
 
   Request decode(Method method, byte[] message) {
-    checkSize(message.length);
-    metrics.received(message.length);
+    return decode(method, ByteBuffer.wrap(message));
+  }
+
+  Request decode(Method method, ByteBuffer message) {
+    checkSize(message.remaining());
+    metrics.received(message.remaining());
     return Protobuf.decode(method.request(), message, settings.maxElements());
   }
 }

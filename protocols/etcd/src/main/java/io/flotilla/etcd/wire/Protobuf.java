@@ -55,7 +55,12 @@ public final class Protobuf {
    * @throws EtcdException the bytes are malformed, or have too many elements
    */
   public static <T> T decode(Class<T> type, byte[] bytes, int maxElements) {
-    return type.cast(new ProtobufReader(maxElements).read(Schema.of(type), ByteBuffer.wrap(bytes), 0));
+    return decode(type, ByteBuffer.wrap(bytes), maxElements);
+  }
+
+  /** The same for the rest of a buffer. The result shares no bytes with it. */
+  public static <T> T decode(Class<T> type, ByteBuffer bytes, int maxElements) {
+    return type.cast(new ProtobufReader(maxElements).read(Schema.of(type), bytes, 0));
   }
 
   static ByteWriter tag(ByteWriter out, int number, int wireType) {
