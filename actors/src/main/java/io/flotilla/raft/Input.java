@@ -44,8 +44,9 @@ public sealed interface Input {
    * The state machine has applied every command up to and including {@code index}.
    *
    * @param logCacheBytes how much of the log may stay in memory, in addition to the entries that are not yet applied and durable
+   * @param forFollowersBytes how much more a leader may keep for followers that lack it
    */
-  record AppliedUpTo(long index, long logCacheBytes) implements Input {}
+  record AppliedUpTo(long index, long logCacheBytes, long forFollowersBytes) implements Input {}
 
   /**
    * A snapshot of the state machine as of {@code lastIncludedIndex} is durable.

@@ -30,8 +30,7 @@ public final class RaftCore {
       case Input.Observed(var observations) -> Stalls.onObserved(state, observations);
       case Input.Woken _ -> Step.to(state);
       case Input.PersistedUpTo(var writeNumber) -> onPersisted(state, writeNumber, nowNanos);
-      case Input.AppliedUpTo(var index, var logCacheBytes) ->
-          Step.to(state.withLastApplied(Math.max(state.lastApplied(), index)).withTrimmedLog(logCacheBytes));
+      case Input.AppliedUpTo applied -> LogCache.onApplied(state, applied, nowNanos);
       case Input.SnapshotSaved saved -> onSnapshotSaved(state, saved);
       case Input.StoredEntriesSent sent -> Replication.onStoredEntriesSent(state, sent, nowNanos);
       case Input.BytesSent sent -> Replication.onBytesSent(state, sent, nowNanos);

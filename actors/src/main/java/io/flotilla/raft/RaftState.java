@@ -118,12 +118,6 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
         writes, newTime, catchUpMark, lostNodes, liveness, localReads, offer, role);
   }
 
-  /** Drops old entries from memory if they take too much. They can still be read from disk. */
-  RaftState withTrimmedLog(long maxBytes) {
-    EntryLog trimmed = log.trimmed(maxBytes, Math.min(lastApplied, writes.durableIndex()));
-    return trimmed == log ? this : withLog(trimmed);
-  }
-
   /** Updates the catch-up mark, because the leader has committed up to {@code index}. Does not change {@code commitIndex}. */
   RaftState withCatchUpMark(long index, long nowNanos) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex, writes, time,

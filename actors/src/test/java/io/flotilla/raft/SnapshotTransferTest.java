@@ -39,7 +39,7 @@ class SnapshotTransferTest {
     state = persist(receive(state, new RaftMessage.PreVoteGranted(2, N2)).next());
     state = persist(receive(state, new RaftMessage.VoteGranted(2, N2)).next());
     state = receive(state, new RaftMessage.AppendAccepted(2, N3, 4, 0)).next();
-    state = step(state, new Input.AppliedUpTo(4, THREE_ENTRIES)).next();
+    state = step(state, new Input.AppliedUpTo(4, THREE_ENTRIES, 0)).next();
     state = step(state, new Input.SnapshotSaved(4, 4)).next();
     assertThat(state.log().baseIndex()).isEqualTo(3);
     Step asked = receive(state, new RaftMessage.AppendRefused(2, N2, 3, 0, 1, 0));

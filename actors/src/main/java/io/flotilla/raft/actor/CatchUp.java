@@ -23,6 +23,7 @@ final class CatchUp {
   private final PeerSender sender;
   private final SnapshotTransfers snapshots;
   private final WriteQueue writeQueue;
+  private final ReadAhead readAhead;
   private final ActorRef<StateMachineActor.Command> machine;
 
   /** A leader's snapshot that is saved on this disk, and from which the state machine is being restored. */
@@ -33,15 +34,27 @@ final class CatchUp {
     this.sender = new PeerSender(replica);
     this.snapshots = snapshots;
     this.writeQueue = writeQueue;
+    this.readAhead = new ReadAhead(replica.settings().catchUpMessageBytes());
     this.machine = machine;
+  }
+
+  /** Either way, {@code peer} gets the entries as an {@link RaftLog.EntriesRead}. */
+  void readEntries(Effect.SendStoredEntries wanted, ActorRef<RaftLog.Command> log, ActorRef<RaftPeer.Command> peer) {
+    readAhead.find(wanted).ifPresentOrElse(peer::tell,
+        () -> log.tell(new RaftLog.Command.ReadEntries(wanted, readAhead.prevLogTermOf(wanted))));
+  }
+
+  void onTimerFired(RaftState state) {
+    readAhead.tidy(state);
   }
 
   List<Input> onEntriesRead(RaftLog.EntriesRead read) {
     Effect.SendStoredEntries wanted = read.wanted();
+    List<LogEntry> entries = readAhead.take(read);
     sender.sendInBulk(wanted.to(), new RaftMessage.AppendEntries(wanted.term(), replica.self(), wanted.prevLogIndex(),
-        read.prevLogTerm(), read.entries(), wanted.leaderCommit(), wanted.round(), wanted.timeMillis()));
-    long lastIndex = wanted.prevLogIndex() + read.entries().size();
-    return List.of(new Input.BytesSent(wanted.to(), wanted.term(), lastIndex, LogEntry.sizeOf(read.entries())),
+        read.prevLogTerm(), entries, wanted.leaderCommit(), wanted.round(), wanted.timeMillis()));
+    long lastIndex = wanted.prevLogIndex() + entries.size();
+    return List.of(new Input.BytesSent(wanted.to(), wanted.term(), lastIndex, LogEntry.sizeOf(entries)),
         new Input.StoredEntriesSent(wanted.to(), wanted.term(), wanted.prevLogIndex(), lastIndex));
   }
 

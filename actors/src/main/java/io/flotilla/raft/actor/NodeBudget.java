@@ -20,6 +20,8 @@ public final class NodeBudget {
 
   /** The entries that wait for the disk in replicas whose groups commit without it. */
   private final AtomicLong unwrittenBytes = new AtomicLong();
+  /** The logs of leaders beyond their shares of the cache. */
+  private final AtomicLong keptBytes = new AtomicLong();
 
   /** Takes the limits from the settings, which all replicas of the node share. */
   public NodeBudget(RaftGroupSettings settings) {
@@ -58,7 +60,12 @@ public final class NodeBudget {
    */
   private long treeLimitBytes() {
     long leftBytes = settings.maxStateBytes() - (stateBytes.get() - treeBytes.get() - frozenBytes.get());
-    return Math.clamp(leftBytes / 2, settings.maxTreeBytes() / 8, settings.maxTreeBytes());
+    return Math.clamp(leftBytes / 2, settings.maxTreeBytes() / 8, settings.maxTreeBytes() - lentBytes());
+  }
+
+  /** The log that leaders keep for followers takes memory of the trees, because the node's budgets leave no other. */
+  private long lentBytes() {
+    return Math.min(keptBytes.get(), Math.min(settings.forFollowersBytes(), settings.maxTreeBytes() / 2));
   }
 
   private boolean areTreesTooLarge() {
@@ -76,6 +83,7 @@ public final class NodeBudget {
     private long ownInFlightBytes;
     private long ownUnappliedBytes;
     private long ownUnwrittenBytes;
+    private long ownKeptBytes;
     private Spilling.Usage records = Spilling.Usage.NONE;
     private boolean canSpill;
     // Other replicas use these three.
@@ -181,8 +189,26 @@ public final class NodeBudget {
       return settings.logCacheBytes() / Math.max(1, replicas.size());
     }
 
+    /** How much more of its log a leader may keep for its followers: what the other leaders have left of the node's allowance. */
+    long forFollowersBytes() {
+      return Math.max(0, settings.forFollowersBytes() - (keptBytes.get() - ownKeptBytes));
+    }
+
+    /** Sets how much log the replica has in memory beyond its share of the cache. */
+    void useKept(long newBytes) {
+      if (newBytes != ownKeptBytes) {
+        keptBytes.addAndGet(newBytes - ownKeptBytes);
+        ownKeptBytes = newBytes;
+      }
+    }
+
+    boolean keepsForFollowers() {
+      return ownKeptBytes > 0;
+    }
+
     /** Called when the replica has stopped. */
     void close() {
+      useKept(0);
       use(0, 0);
       useRecords(Spilling.Usage.NONE, false);
       useUnapplied(0);

@@ -112,6 +112,11 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
     return Math.min(recordsInMemoryBytes.orElse(maxStateBytes / 3), maxStateBytes / 2);
   }
 
+  /** How much log the leaders of a node may keep in memory, beyond the cache, for followers that lack it. */
+  public long forFollowersBytes() {
+    return Math.min(4 * logCacheBytes, maxStateBytes / 6);
+  }
+
   private static RaftSettings raft(SettingsReader reader) {
     Duration electionTimeoutMin = reader.duration("election-timeout-min");
     double drift = reader.decimal("lease-clock-drift", 0, MAX_LEASE_DRIFT);

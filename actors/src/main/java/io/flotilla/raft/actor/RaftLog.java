@@ -3,6 +3,7 @@ package io.flotilla.raft.actor;
 import static io.flotilla.raft.Checks.check;
 
 import io.flotilla.persistence.ContentWithFiles;
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
@@ -13,6 +14,7 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -56,8 +58,12 @@ final class RaftLog extends AbstractPersistentActor {
     /** Deletes a snapshot that is not the latest. */
     record DeleteSnapshot(long sequenceNr) implements Command {}
 
-    /** Reads these entries from the journal. Answered by {@link EntriesRead} if they are still there. */
-    record ReadEntries(Effect.SendStoredEntries wanted) implements Command {}
+    /**
+     * Reads these entries from the journal. Answered by {@link EntriesRead} if they are still there.
+     *
+     * @param prevLogTerm if it is known, the event with the entry before them need not be read
+     */
+    record ReadEntries(Effect.SendStoredEntries wanted, OptionalLong prevLogTerm) implements Command {}
 
     /** Saves a snapshot that a leader sent. Answered by {@link SnapshotInstalled}. */
     record InstallSnapshot(long lastIncludedIndex, long lastIncludedTerm, Membership membership, long timeMillis, StoredContent content)
@@ -106,6 +112,7 @@ final class RaftLog extends AbstractPersistentActor {
 
   record SnapshotInstalled(SavedSnapshot snapshot) implements Reply {}
 
+  /** Has all entries of the events that were read, which may be more than are wanted. */
   record EntriesRead(Effect.SendStoredEntries wanted, long prevLogTerm, List<LogEntry> entries) implements Reply {}
 
   /**
@@ -130,6 +137,8 @@ final class RaftLog extends AbstractPersistentActor {
           : new SnapshotSaved(snapshot(sequenceNr), storedIndex, surplusBytes);
     }
   }
+
+  private record DamageFound(CorruptedDataException damage) {}
 
   private record RetainedLogRead(Optional<JournalIndex> index) {}
 
@@ -186,6 +195,7 @@ final class RaftLog extends AbstractPersistentActor {
     return receiveBuilder()
         .match(Command.class, this::onCommand)
         .match(RetainedLogRead.class, this::onRetainedLogRead)
+        .match(DamageFound.class, this::onDamageFound)
         .match(Status.Failure.class, this::onRetainedLogFailed)
         .match(SaveSnapshotSuccess.class, this::onSaveSnapshotSuccess)
         .match(SaveSnapshotFailure.class, this::onSaveSnapshotFailure)
@@ -292,7 +302,7 @@ final class RaftLog extends AbstractPersistentActor {
       case Command.SaveSnapshot save -> onSaveSnapshot(save);
       case Command.InstallSnapshot install -> onInstallSnapshot(install);
       case Command.DeleteSnapshot(var sequenceNr) -> onDeleteSnapshot(sequenceNr);
-      case Command.ReadEntries(var wanted) -> onReadEntries(wanted);
+      case Command.ReadEntries(var wanted, var prevLogTerm) -> onReadEntries(wanted, prevLogTerm);
     }
   }
 
@@ -399,24 +409,36 @@ final class RaftLog extends AbstractPersistentActor {
 
   // Old entries for followers that are far behind
 
-  private void onReadEntries(Effect.SendStoredEntries wanted) {
+  private void onReadEntries(Effect.SendStoredEntries wanted, OptionalLong prevLogTerm) {
     long prevLogIndex = wanted.prevLogIndex();
     long minBytes = Math.min(replica.settings().catchUpMessageBytes(), wanted.maxBytes());
     boolean isInJournal = prevLogIndex >= journalIndex.firstIndex();
-    EntryLog beginning = isInJournal ? EntryLog.empty(Membership.NONE) : savedEntries();
+    EntryLog beginning = isInJournal ? EntryLog.empty(prevLogIndex, prevLogTerm.orElse(0), Membership.NONE, 0) : savedEntries();
     if (!isInJournal && !beginning.covers(prevLogIndex)) {
       return; // a newer snapshot has replaced them
     }
-    Optional<JournalIndex.Section> section = journalIndex.find(Math.max(prevLogIndex, journalIndex.firstIndex()), minBytes);
+    long firstNeeded = prevLogIndex + (prevLogTerm.isPresent() ? 1 : 0);
+    Optional<JournalIndex.Section> section = journalIndex.find(Math.max(firstNeeded, journalIndex.firstIndex()), minBytes);
+    if (section.isEmpty() && isInJournal) {
+      return; // The core asks again.
+    }
     JournalReader reader = reader();
+    org.apache.pekko.actor.ActorRef self = getSelf();
     Supplier<EntryLog> watched = () -> replica.watchdog().disk().call(() -> reader.read(beginning, section));
     CompletableFuture<?> _ = CompletableFuture.supplyAsync(watched, blocking).whenComplete((read, failure) -> {
       if (failure == null) {
-        peer.tell(new EntriesRead(wanted, read.termAt(prevLogIndex), read.batch(prevLogIndex + 1, wanted.maxEntries(), minBytes)));
+        peer.tell(new EntriesRead(wanted, read.termAt(prevLogIndex), read.entries(prevLogIndex + 1, read.lastIndex())));
+      } else if (failure.getCause() instanceof CorruptedDataException damage) {
+        self.tell(new DamageFound(damage), self);
       } else { // they may have been deleted in the meantime
         LOG.debug("{} cannot read entries from its journal: {}", replica, failure.toString());
       }
     });
+  }
+
+  /** Another replica must lead. Otherwise the follower would wait for these entries forever. */
+  private void onDamageFound(DamageFound found) {
+    throw new IllegalStateException("%s cannot read the entries that a follower needs".formatted(replica), found.damage());
   }
 
   /** The entries that were saved with the latest snapshot and are not in the journal. */

@@ -269,7 +269,7 @@ public final class RaftPeer {
       case Effect.Persist persist -> writeQueue.write(persist);
       case Effect.Send(var to, var message) -> sender.send(next, to, message);
       case Effect.SendSnapshotChunk chunk -> snapshots.read(replica.self(), chunk);
-      case Effect.SendStoredEntries stored -> log.tell(new RaftLog.Command.ReadEntries(stored));
+      case Effect.SendStoredEntries stored -> catchUp.readEntries(stored, log, context.getSelf());
       case Effect.SetTimer(var timer, var min, var max) ->
           timers.startSingleTimer(timer, new TimerFired(timer), draw(min, max));
       case Effect.CancelTimer(var timer) -> timers.cancel(timer);
@@ -467,7 +467,10 @@ public final class RaftPeer {
    * machine has yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
    */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
-    RaftState next = step(state, new Input.TimerFired(timer));
+    // A group that has become idle must return the log that it has kept for its followers.
+    RaftState trimmed = budget.keepsForFollowers() ? withApplied(state, state.lastApplied()) : state;
+    RaftState next = step(trimmed, new Input.TimerFired(timer));
+    catchUp.onTimerFired(next);
     boolean isApplyingAlarm = next.lastApplied() < alarmIndex && alarmIndex <= next.commitIndex();
     return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis() && !isApplyingAlarm)
         .map(due -> proposeAlarm(next, due))
@@ -489,13 +492,18 @@ public final class RaftPeer {
     stateSizeBytes = progressed.stateSizeBytes();
     budget.use(stateSizeBytes, commands.inFlightBytes());
     reads.onAnswered(progressed.answeredReads());
-    RaftState next = progressed.lastApplied() > state.lastApplied()
-        ? step(state, new Input.AppliedUpTo(progressed.lastApplied(), budget.logCacheBytes()))
-        : state;
+    RaftState next = progressed.lastApplied() > state.lastApplied() ? withApplied(state, progressed.lastApplied()) : state;
     budget.useRecords(progressed.records(), snapshotCycle.canSpill(next, progressed.records()));
     pushBack.onApplied(progressed.lastApplied());
     snapshotCycle.maybeBegin(next, stateSizeBytes);
     return running(next);
+  }
+
+  private RaftState withApplied(RaftState state, long lastApplied) {
+    long cacheBytes = budget.logCacheBytes();
+    RaftState next = step(state, new Input.AppliedUpTo(lastApplied, cacheBytes, budget.forFollowersBytes()));
+    budget.useKept(next.role() instanceof Role.Leader ? Math.max(0, next.log().sizeBytes() - cacheBytes) : 0);
+    return next;
   }
 
   private Behavior<Command> onStateRestored(RaftState state) {

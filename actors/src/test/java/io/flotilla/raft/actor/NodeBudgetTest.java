@@ -64,6 +64,24 @@ class NodeBudgetTest {
   }
 
   @Test
+  void allLeadersShareOneAllowanceForTheirFollowers() {
+    long allowance = one.forFollowersBytes();
+    one.useKept(MIB);
+    assertThat(one.forFollowersBytes()).isEqualTo(allowance);
+    assertThat(other.forFollowersBytes()).isEqualTo(allowance - MIB);
+    one.close();
+    assertThat(other.forFollowersBytes()).isEqualTo(allowance);
+  }
+
+  @Test
+  void theLogThatALeaderKeepsLetsTreesSpillSooner() {
+    useTree(one, 3 * MIB + 1, 0, 0);
+    assertThat(one.isSpillDue()).isFalse();
+    other.useKept(MIB);
+    assertThat(one.isSpillDue()).isTrue();
+  }
+
+  @Test
   void aReplicaThatStopsReleasesItsMemory() {
     assertThat(other.logCacheBytes()).isEqualTo(4 * MIB);
     one.use(10 * MIB, 4 * MIB);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGeneratorFactory;
 import org.apache.pekko.actor.Props;
@@ -135,7 +136,8 @@ class RaftLogTest {
     append(3, 2, new LogEntry.NoOp(4, 2));
 
     assertThat(restart().storedIndex()).isEqualTo(1);
-    log.tell(new RaftLog.Command.ReadEntries(new Effect.SendStoredEntries(PeerId.of("n2"), 2, 1, 3, 0, 0, 1 << 20)));
+    log.tell(new RaftLog.Command.ReadEntries(new Effect.SendStoredEntries(PeerId.of("n2"), 2, 1, 3, 0, 0, 1 << 20),
+        OptionalLong.empty()));
     assertThat(peer.expectMessageClass(RaftLog.EntriesRead.class, PATIENCE).entries())
         .containsExactly(new LogEntry.NoOp(2, 1), new LogEntry.NoOp(3, 1), new LogEntry.NoOp(4, 2));
   }

@@ -49,8 +49,8 @@ public record LinkSettings(String bindHost, int bindPort, int port, int maxConne
     return electionTimeout.toNanos() * 4 / 10;
   }
 
-  /** Of one link. Two of the largest messages fit. */
+  /** Of one link. A follower's whole window fits. Otherwise the rest would use remoting, and overtake the queue. */
   long maxQueuedBytes() {
-    return 2L * (maxMessageBytes + Frame.MAX_HEADER_BYTES);
+    return 8L * (maxMessageBytes + Frame.MAX_HEADER_BYTES);
   }
 }

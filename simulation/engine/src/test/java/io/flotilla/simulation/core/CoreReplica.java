@@ -222,7 +222,7 @@ final class CoreReplica {
       }
     }
     answerReads();
-    on(new Input.AppliedUpTo(machine.appliedIndex(), cluster.logCacheBytes()));
+    on(new Input.AppliedUpTo(machine.appliedIndex(), cluster.logCacheBytes(), 0));
     maybeSnapshot();
   }
 
