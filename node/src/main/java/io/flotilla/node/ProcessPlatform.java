@@ -23,6 +23,7 @@ import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
+import io.flotilla.persistence.rocksdb.FolderFormats;
 import io.flotilla.persistence.rocksdb.QuarantineStore;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
@@ -78,6 +79,7 @@ final class ProcessPlatform implements Platform {
     this.level = level;
     this.host = host;
     this.persistence = RocksPersistence.get(system);
+    FolderFormats.follow(persistence, level);
     this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
     this.time = new ClientTime(system, RaftClock.system());
     this.probe = new SyncProbe(dataFolder);

@@ -1,6 +1,8 @@
 package io.flotilla.persistence;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +23,9 @@ public interface RecordDatabase extends AutoCloseable {
 
   /** Sees the records as they were when it was opened. It keeps their files on the disk until it is closed. */
   interface Reader extends KeyCursor<byte[]>, AutoCloseable {
+    /** About how many deleted keys the latest move has had to pass. */
+    long passedDeletions();
+
     @Override
     void close();
   }
@@ -46,6 +51,13 @@ public interface RecordDatabase extends AutoCloseable {
   void clear(byte[] start, byte[] end) throws IOException;
 
   void write(List<Change> changes) throws IOException;
+
+  /** Writes changes that come in the order of their keys. They may be too many to be in the heap together. */
+  default void writeSorted(Iterator<Change> changes) throws IOException {
+    List<Change> all = new ArrayList<>();
+    changes.forEachRemaining(all::add);
+    write(all);
+  }
 
   /**
    * Rewrites some files without their deleted and overwritten records. Checkpoints and readers keep the former files.

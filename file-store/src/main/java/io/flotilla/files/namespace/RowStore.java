@@ -105,7 +105,6 @@ final class RowStore {
   private final class Section<V> implements RowMap<V> {
     private final byte[] prefix;
     private final Span all;
-    private final Gaps gaps = new Gaps();
     private final Function<V, byte[]> encode;
     private final Function<byte[], V> decode;
 
@@ -125,11 +124,7 @@ final class RowStore {
     @Override
     public V put(byte[] key, V value) {
       V former = get(key);
-      byte[] whole = KeyBytes.join(prefix, key);
-      records.put(whole, encode.apply(value));
-      if (former == null) {
-        gaps.onAdded(whole);
-      }
+      records.put(KeyBytes.join(prefix, key), encode.apply(value));
       return former;
     }
 
@@ -147,11 +142,9 @@ final class RowStore {
       if (records.isSpilling()) {
         closeViews(); // Each seek of an older view would pass over the rows that the spill has written since it was opened.
       }
-      Span gap = gaps.take(KeyBytes.join(prefix, from));
       MergedScan<byte[]> scan =
           views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all))
-              .open(all.from(gap.end()), MergedScan.Direction.UP);
-      gaps.add(new Span(gap.start(), scan.key() == null ? all.end() : scan.key()));
+              .open(all.from(KeyBytes.join(prefix, from)), MergedScan.Direction.UP);
       while (scan.key() != null && visitor.test(withoutLetter(scan.key()), decode.apply(scan.record()))) {
         scan.next();
       }

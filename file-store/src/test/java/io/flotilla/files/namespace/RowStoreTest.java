@@ -39,7 +39,7 @@ class RowStoreTest {
       return null;
     }
     readers++;
-    return fake(RecordDatabase.Reader.class, _ -> null);
+    return fake(RecordDatabase.Reader.class, called -> called.equals("passedDeletions") ? 0L : null);
   }
 
   private static <T> T fake(Class<T> type, Function<String, Object> answers) {

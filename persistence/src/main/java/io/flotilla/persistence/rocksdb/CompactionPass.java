@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -27,12 +28,31 @@ final class CompactionPass {
   private static final Duration WATCH_EVERY = Duration.ofMillis(5);
 
   private final DiskReserve reserve;
+  private final BottommostLevelCompaction lastLevel;
   /** Where the next slice begins. As for RocksDB, null is the end of all keys on that side. */
   private byte[] start;
   private boolean hasSkipped;
 
   CompactionPass(DiskReserve reserve) {
+    this(reserve, BottommostLevelCompaction.kIfHaveCompactionFilter);
+  }
+
+  private CompactionPass(DiskReserve reserve, BottommostLevelCompaction lastLevel) {
     this.reserve = reserve;
+    this.lastLevel = lastLevel;
+  }
+
+  /** A pass that also rewrites the tables that no newer one overlaps. */
+  static CompactionPass rewriting(DiskReserve reserve) {
+    return new CompactionPass(reserve, BottommostLevelCompaction.kForceOptimized);
+  }
+
+  /** Takes all steps that are left. */
+  void finish(RocksDB rocks) throws RocksDBException {
+    CompactionStep latest;
+    do {
+      latest = step(rocks);
+    } while (latest == CompactionStep.UNFINISHED);
   }
 
   CompactionStep step(RocksDB rocks) throws RocksDBException {
@@ -99,7 +119,7 @@ final class CompactionPass {
       return false;
     }
     try (CompactRangeOptions options = new CompactRangeOptions()) {
-      options.setExclusiveManualCompaction(false).setCanceled(false);
+      options.setBottommostLevelCompaction(lastLevel).setExclusiveManualCompaction(false).setCanceled(false);
       CompletableFuture<Void> ended = new CompletableFuture<>();
       CompletableFuture<Void> watched =
           CompletableFuture.runAsync(() -> cancelWithoutRoom(options, ended), Thread::startVirtualThread);

@@ -45,6 +45,7 @@ final class DatabaseCheck {
       try {
         mark.verifyLogs(manifest, rocks.getLongProperty("rocksdb.min-log-number-to-keep"));
         rocks.verifyChecksum();
+        BlobFileCheck.verifyAll(rocks, directory);
       } finally {
         families.forEach(ColumnFamilyHandle::close); // must be closed before the database; otherwise RocksDB aborts the process
       }
@@ -54,10 +55,15 @@ final class DatabaseCheck {
   /** Without the file CURRENT, RocksDB would treat the folder as new and delete its content. */
   private static void checkEmpty(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      if (files.anyMatch(file -> RecordFolders.isTable(file) || file.toString().endsWith(".log") || file.endsWith(WrittenMark.FILE))) {
+      if (files.anyMatch(DatabaseCheck::showsData)) {
         throw new CorruptedDataException("The database " + directory + " has lost its file " + CURRENT);
       }
     }
+  }
+
+  private static boolean showsData(Path file) {
+    String name = file.getFileName().toString();
+    return RecordFolders.isTable(file) || name.endsWith(".log") || name.endsWith(BlobFileCheck.ENDING) || name.equals(WrittenMark.FILE);
   }
 
   /** The column families that exist. After a crash during the creation of the database, the second one may be missing. */

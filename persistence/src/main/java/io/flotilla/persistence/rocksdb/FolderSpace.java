@@ -43,6 +43,9 @@ final class FolderSpace implements DiskSpace {
         journal.flushed().join();
       }
       latestStep = database.compact(pass);
+      if (latestStep == CompactionStep.FINISHED) {
+        latestStep = database.reclaimBlobFiles(reserve);
+      }
     }
     reserve.look(); // Otherwise the caller's next write could still be refused.
     return latestStep;

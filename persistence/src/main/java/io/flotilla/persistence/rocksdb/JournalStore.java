@@ -34,6 +34,8 @@ final class JournalStore {
 
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
+  /** Only operations use it, and the writer runs one at a time. */
+  private final EventBuffer buffer = new EventBuffer();
   private final AtomicLong deletions = new AtomicLong();
 
   JournalStore(RocksDatabase database, GroupSyncWriter writer) {
@@ -45,8 +47,7 @@ final class JournalStore {
   CompletableFuture<Void> write(List<Append> appends) {
     return writer.submit(batch -> {
       for (Append append : appends) {
-        byte[] key = KeyLayout.event(append.persistenceId, append.sequenceNr);
-        batch.put(key, Checksum.add(key, append.event));
+        buffer.put(batch, KeyLayout.event(append.persistenceId, append.sequenceNr), append.event);
       }
     });
   }

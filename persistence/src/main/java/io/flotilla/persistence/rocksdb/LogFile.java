@@ -193,13 +193,18 @@ final class LogFile {
   }
 
   private int storedCrc(int position) {
-    return Integer.rotateLeft(bytes.getInt(position) - CRC_MASK_DELTA, 15);
+    return bytes.getInt(position);
+  }
+
+  /** A checksum as RocksDB stores it. */
+  static int masked(CRC32C crc) {
+    return Integer.rotateRight((int) crc.getValue(), 15) + CRC_MASK_DELTA;
   }
 
   /** The checksum of a record that ends before {@code end}. It covers everything after the length. */
   private int crc(int position, int end) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.slice(position + TYPE_AT, end - position - TYPE_AT));
-    return (int) crc.getValue();
+    return masked(crc);
   }
 }

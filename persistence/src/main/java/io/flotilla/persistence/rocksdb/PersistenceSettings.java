@@ -17,6 +17,9 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   private static final long MIN_MEMTABLE_BYTES = 1 << 20;
   private static final long MIN_CACHE_BYTES = 1 << 20;
 
+  /** The setting {@code blob-files}. */
+  enum BlobUse { AUTO, ON, OFF }
+
   private enum Fsync {
     ALWAYS, NEVER
   }
@@ -29,6 +32,7 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   public static PersistenceSettings from(Config systemConfig) {
     SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
     long _ = cacheBytes(systemConfig);
+    BlobUse _ = blobUse(systemConfig);
     return new PersistenceSettings(
         directory(reader),
         reader.choice("fsync", Fsync.class) == Fsync.ALWAYS,
@@ -39,6 +43,10 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   /** The size of the cache for records on disk. */
   static long cacheBytes(Config systemConfig) {
     return SettingsReader.ofBlock(systemConfig, AREA).size("cache-size", MIN_CACHE_BYTES, Long.MAX_VALUE);
+  }
+
+  static BlobUse blobUse(Config systemConfig) {
+    return SettingsReader.ofBlock(systemConfig, AREA).choice("blob-files", BlobUse.class);
   }
 
   private static Path directory(SettingsReader reader) {

@@ -13,15 +13,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -50,6 +53,7 @@ final class RocksDatabase implements AutoCloseable {
   private final RocksDB rocks;
   private final ColumnFamilyHandle records;
   private final ColumnFamilyHandle content;
+  private final BlobFiles blobs;
   /** Empty unless writes are synced. Otherwise the mark could reach the disk before the write. */
   private final Optional<MarkWriter> marks;
 
@@ -67,6 +71,7 @@ final class RocksDatabase implements AutoCloseable {
     this.rocks = rocks;
     this.records = families.get(0);
     this.content = families.get(1);
+    this.blobs = new BlobFiles(rocks);
     this.marks = fsync && !readOnly ? Optional.of(new MarkWriter(directory, rocks, families)) : Optional.empty();
   }
 
@@ -139,31 +144,28 @@ final class RocksDatabase implements AutoCloseable {
 
   /** Visits the records from {@code first} to {@code last} in key order, until the visitor stops the scan. */
   void scan(byte[] first, byte[] last, EntryVisitor visitor) {
-    using("read", () -> {
-      try (RocksIterator iterator = rocks.newIterator(records, options.scans())) {
-        for (iterator.seek(first); iterator.isValid(); iterator.next()) {
-          byte[] key = iterator.key();
-          if (isAfter(key, last) || !visitor.visit(key, iterator.value())) {
-            break;
-          }
-        }
-        iterator.status(); // throws if damage ended the iteration, which otherwise looks like the normal end
-      }
-      return null;
-    });
+    visit(first, last, RocksIterator::seekToFirst, RocksIterator::next, visitor);
   }
 
   /** Like {@link #scan}, but from {@code last} down to {@code first}. */
   void scanBackwards(byte[] first, byte[] last, EntryVisitor visitor) {
+    visit(first, last, RocksIterator::seekToLast, RocksIterator::prev, visitor);
+  }
+
+  /** Without the bounds, the iterator would walk over the deleted events beyond them, and load the next value. */
+  private void visit(byte[] first, byte[] last, Consumer<RocksIterator> begin, Consumer<RocksIterator> move, EntryVisitor visitor) {
+    if (Arrays.compareUnsigned(first, last) > 0) {
+      return;
+    }
     using("read", () -> {
-      try (RocksIterator iterator = rocks.newIterator(records, options.scans())) {
-        for (iterator.seekForPrev(last); iterator.isValid(); iterator.prev()) {
-          byte[] key = iterator.key();
-          if (isAfter(first, key) || !visitor.visit(key, iterator.value())) {
-            break;
-          }
+      try (Slice start = new Slice(first); Slice end = new Slice(Arrays.copyOf(last, last.length + 1));
+          ReadOptions bounded = RocksOptions.newScan().setIterateLowerBound(start).setIterateUpperBound(end);
+          RocksIterator iterator = rocks.newIterator(records, bounded)) {
+        begin.accept(iterator);
+        while (iterator.isValid() && visitor.visit(iterator.key(), iterator.value())) {
+          move.accept(iterator);
         }
-        iterator.status();
+        iterator.status(); // throws if damage ended the iteration, which otherwise looks like the normal end
       }
       return null;
     });
@@ -228,6 +230,19 @@ final class RocksDatabase implements AutoCloseable {
     return using("compact", () -> pass.step(rocks));
   }
 
+  /** See {@link BlobFiles#follow}. */
+  void useBlobFiles(boolean isWanted, boolean hasRoom) {
+    using("configure", () -> {
+      blobs.follow(isWanted, hasRoom);
+      return null;
+    });
+  }
+
+  /** See {@link BlobFiles#reclaim}. */
+  CompactionStep reclaimBlobFiles(DiskReserve reserve) {
+    return using("compact", () -> blobs.reclaim(reserve));
+  }
+
   /** The ids of all content that was ingested and not dropped. */
   List<Long> contentIds() {
     return using("read", () -> rocks.getLiveFilesMetaData().stream()
@@ -286,7 +301,8 @@ final class RocksDatabase implements AutoCloseable {
       }
       return call.run();
     } catch (RocksDBException e) {
-      throw failure(action, directory, e);
+      RuntimeException failure = failure(action, directory, e);
+      throw failure instanceof CorruptedDataException ? BlobFileCheck.locate(e, rocks, directory).orElse(failure) : failure;
     } finally {
       inUse.readLock().unlock();
     }
@@ -295,12 +311,8 @@ final class RocksDatabase implements AutoCloseable {
   private static RuntimeException failure(String action, Path directory, RocksDBException e) {
     String message = "Cannot %s the database %s: %s".formatted(action, directory, e.getMessage());
     Status status = e.getStatus();
-    return status != null && status.getCode() == Status.Code.Corruption
+    return (status != null && status.getCode() == Status.Code.Corruption) || BlobFileCheck.isMissingFile(e)
         ? new CorruptedDataException(message, e)
         : new UncheckedIOException(message, new IOException(e.getMessage(), e));
-  }
-
-  private static boolean isAfter(byte[] key, byte[] other) {
-    return Arrays.compareUnsigned(key, other) > 0;
   }
 }

@@ -39,7 +39,6 @@ final class RocksOptions implements AutoCloseable {
   private final DBOptions database;
   private final ColumnFamilyOptions records;
   private final ColumnFamilyOptions content;
-  private final ReadOptions scans;
   private final ReadOptions contentReads;
 
   RocksOptions(PersistenceSettings settings) {
@@ -68,11 +67,11 @@ final class RocksOptions implements AutoCloseable {
         .setMaxBytesForLevelBase(LEVEL_1_BYTES)
         .setCompressionType(CompressionType.NO_COMPRESSION)
         .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
+    BlobFiles.configure(records, settings.memtableBytes());
     content = own(new ColumnFamilyOptions())
         .setWriteBufferSize(1 << 20) // never used, because content is added as finished files
         .setCompressionType(CompressionType.NO_COMPRESSION)
         .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
-    scans = own(new ReadOptions()).setReadaheadSize(SCAN_READAHEAD_BYTES).setFillCache(false);
     contentReads = own(new ReadOptions()).setFillCache(false);
   }
 
@@ -88,8 +87,9 @@ final class RocksOptions implements AutoCloseable {
     return content;
   }
 
-  ReadOptions scans() {
-    return scans;
+  /** The caller must close the result. */
+  static ReadOptions newScan() {
+    return new ReadOptions().setReadaheadSize(SCAN_READAHEAD_BYTES).setFillCache(false);
   }
 
   ReadOptions contentReads() {

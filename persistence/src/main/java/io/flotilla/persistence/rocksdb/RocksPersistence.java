@@ -1,14 +1,18 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.JournalArchive;
 import io.flotilla.persistence.SnapshotArchive;
+import io.flotilla.persistence.rocksdb.PersistenceSettings.BlobUse;
 import io.flotilla.settings.SettingsReader;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -29,6 +33,8 @@ public final class RocksPersistence implements Extension {
   private static final Duration LOOK_AT_DISK_EVERY = Duration.ofMillis(250);
 
   private final DiskReserve reserve;
+  private final BlobUse blobUse;
+  private final RocksDatabase database;
   private final GroupSyncWriter writer;
   private final JournalStore journal;
   private final FolderSpace space;
@@ -38,11 +44,13 @@ public final class RocksPersistence implements Extension {
   private final QuarantineStore quarantine;
   private final JournalArchive journalArchive = new Archive();
   private final Serialization serialization;
+  private volatile IntSupplier folderLevel = () -> Level.FIRST;
 
   private RocksPersistence(ExtendedActorSystem system) {
     PersistenceSettings settings = PersistenceSettings.from(system.settings().config());
     reserve = DiskReserve.open(settings);
-    RocksDatabase database = RocksDatabase.open(settings);
+    blobUse = PersistenceSettings.blobUse(system.settings().config());
+    database = RocksDatabase.open(settings);
     system.registerOnTermination(database::close);
     String oldHistorySuffix = SettingsReader.of(system.settings().config()).anyText(Format1Collisions.SUFFIX_KEY);
     new Format1Conversion(database, reserve).run(oldHistorySuffix);
@@ -105,6 +113,16 @@ public final class RocksPersistence implements Extension {
   private void lookAtDisk() {
     reserve.look();
     records.followRoom();
+    boolean wantsBlobs = blobUse == BlobUse.ON || (blobUse == BlobUse.AUTO && folderLevel.getAsInt() >= BlobFiles.LEVEL);
+    try {
+      database.useBlobFiles(wantsBlobs, reserve.hasRoom());
+    } catch (UncheckedIOException | IllegalStateException e) {
+      RocksOptions.LOG.debug("The database has not saved its options: {}", e.toString());
+    }
+  }
+
+  void follow(IntSupplier level) {
+    folderLevel = level;
   }
 
   /** Passes stored events to a consumer, in order. Blocks. */

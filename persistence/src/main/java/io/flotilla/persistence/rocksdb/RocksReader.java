@@ -2,6 +2,7 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.RecordDatabase;
 import java.util.Arrays;
+import org.rocksdb.PerfContext;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
@@ -14,6 +15,7 @@ final class RocksReader implements RecordDatabase.Reader {
   private final ReadOptions options;
   private final RocksIterator iterator;
   private byte[] key;
+  private long passedDeletions;
 
   /**
    * With the bounds, the iterator does not walk over the deleted keys beyond them. A long scan must not fill the cache.
@@ -34,10 +36,12 @@ final class RocksReader implements RecordDatabase.Reader {
 
   @Override
   public void seekBefore(byte[] end) {
-    move(() -> iterator.seekForPrev(end));
-    if (Arrays.equals(key, end)) {
-      previous();
-    }
+    move(() -> {
+      iterator.seekForPrev(end);
+      if (iterator.isValid() && Arrays.equals(iterator.key(), end)) {
+        iterator.prev();
+      }
+    });
   }
 
   @Override
@@ -51,15 +55,30 @@ final class RocksReader implements RecordDatabase.Reader {
   }
 
   private void move(Runnable step) {
-    key = database.read(_ -> {
+    key = database.read(rocks -> {
       requireOpen();
       step.run();
+      passedDeletions = takeDeletions(rocks.getPerfContext());
       if (iterator.isValid()) {
         return iterator.key();
       }
       iterator.status(); // throws if damage ended the iteration, which otherwise looks like the normal end
       return null;
     });
+  }
+
+  /** RocksDB counts them for each thread. */
+  private static long takeDeletions(PerfContext counters) {
+    long count = counters.getInternalDeleteSkippedCount();
+    if (count > 0) {
+      counters.reset();
+    }
+    return count;
+  }
+
+  @Override
+  public long passedDeletions() {
+    return passedDeletions;
   }
 
   @Override

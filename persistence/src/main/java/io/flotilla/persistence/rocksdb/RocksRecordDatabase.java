@@ -7,9 +7,12 @@ import io.flotilla.persistence.SnapshotFiles;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDB;
@@ -72,7 +75,7 @@ final class RocksRecordDatabase implements RecordDatabase {
   @Override
   public void write(List<Change> changes) throws IOException {
     database.use("write", rocks -> {
-      try (WriteBatch batch = new WriteBatch()) {
+      try (WriteBatch batch = new WriteBatch(bytesInBatch(changes))) {
         for (Change change : changes) {
           if (change.value().isPresent()) {
             batch.put(change.key(), change.value().get());
@@ -86,12 +89,34 @@ final class RocksRecordDatabase implements RecordDatabase {
     });
   }
 
+  /** A batch that grows copies all that it has. */
+  private static int bytesInBatch(List<Change> changes) {
+    return Math.clamp(changes.stream().mapToLong(SortedWrite::sizeOf).sum(), 0, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public void writeSorted(Iterator<Change> changes) throws IOException {
+    byte[] highestKey = database.use("write", rocks -> rocks.getLiveFilesMetaData().stream().map(LiveFileMetaData::largestKey)
+        .max(Arrays::compareUnsigned).orElse(new byte[0]));
+    new SortedWrite(this, highestKey).write(changes);
+  }
+
+  /** Puts all earlier writes into tables. */
+  void flush() throws IOException {
+    database.use("write", rocks -> {
+      try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+        rocks.flush(waiting);
+      }
+      return null;
+    });
+  }
+
   @Override
   public SnapshotFiles checkpoint() throws IOException {
     Path target = node.folders().newPath("checkpoint");
+    flush();
     sizeBytes = database.use("write", rocks -> {
-      try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true); Checkpoint checkpoint = Checkpoint.create(rocks)) {
-        rocks.flush(waiting);
+      try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
         checkpoint.createCheckpoint(target.toString());
       }
       return sizeOf(rocks);

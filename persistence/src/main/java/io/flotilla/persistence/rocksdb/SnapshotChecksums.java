@@ -3,8 +3,8 @@ package io.flotilla.persistence.rocksdb;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.CorruptedDataException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 
 /**
  * The size and the CRC32C of each file in a snapshot's folder. RocksDB's own checks are not enough: it takes a damaged end of its
@@ -28,6 +27,7 @@ final class SnapshotChecksums {
   static final SnapshotChecksums NONE = new SnapshotChecksums(Map.of());
 
   private static final byte[] KEY = FILE.getBytes(StandardCharsets.US_ASCII);
+  private static final int READ_BYTES = 64 << 10;
   private static final Pattern LINE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]*) ([0-9]{1,18}) ([0-9a-f]{8})");
 
   private record Sum(long sizeBytes, long crc) {}
@@ -117,8 +117,10 @@ final class SnapshotChecksums {
 
   private static long crcOf(Path file) throws IOException {
     CRC32C crc = new CRC32C();
-    try (InputStream in = new CheckedInputStream(Files.newInputStream(file), crc)) {
-      in.transferTo(OutputStream.nullOutputStream());
+    try (FileChannel in = FileChannel.open(file)) {
+      for (ByteBuffer part = ByteBuffer.allocate(READ_BYTES); in.read(part) >= 0; part.clear()) {
+        crc.update(part.flip());
+      }
     }
     return crc.getValue();
   }

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @Tag("store")
@@ -20,11 +21,13 @@ class DeletionSpaceTest {
   @TempDir Path directory;
 
   /** Writes 320 MB in total. At most two rounds, 3.2 MB, exist at any time. */
-  @Test
-  void theFolderStaysSmallHoweverMuchIsWrittenAndDeleted() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theFolderStaysSmallHoweverMuchIsWrittenAndDeleted(boolean hasBlobFiles) {
     PersistenceSettings settings = new PersistenceSettings(directory, false, 1 << 20, 0);
     long largest = 0;
     try (RocksDatabase database = RocksDatabase.open(settings)) {
+      database.useBlobFiles(hasBlobFiles, true);
       GroupSyncWriter writer = new GroupSyncWriter(database, Runnable::run);
       JournalStore journal = new JournalStore(database, writer);
       long sequenceNr = 0;

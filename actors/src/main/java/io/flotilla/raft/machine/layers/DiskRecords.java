@@ -3,14 +3,12 @@ package io.flotilla.raft.machine.layers;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.CorruptedDataException;
-import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.Spilling;
 import java.io.IOError;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -24,9 +22,6 @@ import java.util.stream.Stream;
  * never changes what a read finds, even if it fails.
  */
 final class DiskRecords<V> {
-  /** The encoded records of one write are in the heap together. */
-  private static final int WRITE_BYTES = 1 << 20;
-
   /**
    * The layers at one moment.
    *
@@ -154,20 +149,7 @@ final class DiskRecords<V> {
     for (Span span : layer.cleared().spans()) {
       database.clear(span.start(), span.end());
     }
-    List<RecordDatabase.Change> changes = new ArrayList<>();
-    long bytes = 0;
-    KeyCursor<V> cursor = layer.tree().cursor();
-    for (cursor.seek(new byte[0]); cursor.key() != null; cursor.next()) {
-      V entry = cursor.value();
-      changes.add(new RecordDatabase.Change(cursor.key(), form.isMarker(entry) ? Optional.empty() : Optional.of(form.encode(entry))));
-      bytes += form.memoryBytes(cursor.key(), entry);
-      if (bytes >= WRITE_BYTES) {
-        database.write(List.copyOf(changes));
-        changes.clear();
-        bytes = 0;
-      }
-    }
-    database.write(changes);
+    database.writeSorted(layer.changes());
   }
 
   private synchronized void drop(List<Layer<V>> written) {

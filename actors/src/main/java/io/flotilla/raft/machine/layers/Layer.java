@@ -1,9 +1,13 @@
 package io.flotilla.raft.machine.layers;
 
+import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Records in memory, which hide those of older layers and of the database. A deleted key has the form's
@@ -59,12 +63,42 @@ final class Layer<V> {
     cleared = hasOlder ? cleared.with(span) : cleared;
   }
 
+  /** Passes the keys of the span that have a record in this layer. */
+  void forEachRecord(Span span, Consumer<byte[]> keys) {
+    KeyCursor<V> cursor = tree.cursor();
+    for (cursor.seek(span.start()); cursor.key() != null && span.contains(cursor.key()); cursor.next()) {
+      if (!form.isMarker(cursor.value())) {
+        keys.accept(cursor.key());
+      }
+    }
+  }
+
   /** One part for each leaf of the tree. A leaf that begins with a marker is left out. */
   List<RecordDatabase.Part> estimate(Span span) {
     List<RecordDatabase.Part> parts = new ArrayList<>();
     tree.sample(span.start(), (key, entry, count) -> span.contains(key)
         && (form.isMarker(entry) || parts.add(new RecordDatabase.Part(key, count, count * ((long) key.length + form.dataBytes(entry))))));
     return parts;
+  }
+
+  /** What the database must write for the tree, in the order of the keys. */
+  Iterator<RecordDatabase.Change> changes() {
+    KeyCursor<V> cursor = tree.cursor();
+    cursor.seek(new byte[0]);
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return cursor.key() != null;
+      }
+
+      @Override
+      public RecordDatabase.Change next() {
+        V entry = cursor.value();
+        var change = new RecordDatabase.Change(cursor.key(), form.isMarker(entry) ? Optional.empty() : Optional.of(form.encode(entry)));
+        cursor.next();
+        return change;
+      }
+    };
   }
 
   /** Takes constant time. */

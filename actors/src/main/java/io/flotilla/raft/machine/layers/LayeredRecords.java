@@ -22,6 +22,8 @@ public final class LayeredRecords<V> {
   private record Found<V>(byte[] key, V entry) {}
 
   private final RecordForm<V> form;
+  private final Gaps gaps = new Gaps();
+  private final Gaps databaseGaps = new Gaps();
   private Layer<V> top;
   private Optional<DiskRecords<V>> disk = Optional.empty();
   /** The latest read below the top layer, or null. A write first reads its key, and need not use the disk twice. */
@@ -62,7 +64,7 @@ public final class LayeredRecords<V> {
 
   /** Sets the record of the key, without a read. The caller must not change either of them afterwards. */
   public void put(byte[] key, V record) {
-    V _ = top.set(key, record);
+    V _ = setEntry(key, record);
   }
 
   public void remove(byte[] key) {
@@ -81,6 +83,9 @@ public final class LayeredRecords<V> {
 
   /** Sets the key's entry in the top layer, or removes it if {@code entry} is null. Returns the former one. */
   public V setEntry(byte[] key, V entry) {
+    if (entry == null || !form.isMarker(entry)) { // Without its entry, the key may show an older record.
+      gaps.onRecord(key);
+    }
     return top.set(key, entry);
   }
 
@@ -100,22 +105,24 @@ public final class LayeredRecords<V> {
 
   /** Reads the span. Nothing may change until the view is closed. What it reads from the disk does not displace the cache. */
   public RecordsView<V> read(Span span) {
-    return viewOf(top, database -> database.read(span.start(), span.end()));
+    return currentView(database -> database.read(span.start(), span.end()));
   }
 
   /** The same for records that will be needed again, such as those of an index. */
   public RecordsView<V> readAndCache(Span span) {
-    return viewOf(top, database -> database.readAndCache(span.start(), span.end()));
+    return currentView(database -> database.readAndCache(span.start(), span.end()));
   }
 
   /** Reads only the top layer, for a caller that knows that older layers have nothing in its span. */
   public RecordsView<V> readTopLayer() {
-    return new RecordsView<>(form, List.of(top), Optional.empty());
+    return new RecordsView<>(form, List.of(top), Optional.empty(), ViewGaps.ofItsOwn());
   }
 
   /** A view of the span that later writes do not change. Takes constant time. */
   public RecordsView<V> keep(Span span) {
-    return viewOf(top.copy(), database -> database.read(span.start(), span.end()));
+    DiskRecords.Below<V> below = below();
+    return new RecordsView<>(form, below.under(top.copy()), below.database().map(database -> database.read(span.start(), span.end())),
+        ViewGaps.ofItsOwn());
   }
 
   /**
@@ -128,9 +135,10 @@ public final class LayeredRecords<V> {
     parts.add(name, view.contentOf(span));
   }
 
-  private RecordsView<V> viewOf(Layer<V> newest, Function<RecordDatabase, RecordDatabase.Reader> reader) {
+  private RecordsView<V> currentView(Function<RecordDatabase, RecordDatabase.Reader> reader) {
     DiskRecords.Below<V> below = below();
-    return new RecordsView<>(form, below.under(newest), below.database().map(reader));
+    return new RecordsView<>(form, below.under(top), below.database().map(reader),
+        new ViewGaps(gaps, databaseGaps, below.frozen().isEmpty()));
   }
 
   private DiskRecords.Below<V> below() {
@@ -174,6 +182,9 @@ public final class LayeredRecords<V> {
 
   private Layer<V> takeTop() {
     Layer<V> taken = top;
+    for (Span gap : databaseGaps.spans()) {
+      taken.forEachRecord(gap, databaseGaps::onRecord);
+    }
     top = new Layer<>(form);
     latestBelow = null;
     return taken;

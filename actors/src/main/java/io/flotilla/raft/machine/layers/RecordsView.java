@@ -13,11 +13,13 @@ public final class RecordsView<V> implements AutoCloseable {
   /** The newest first. */
   private final List<Layer<V>> layers;
   private final Optional<RecordDatabase.Reader> database;
+  private final ViewGaps gaps;
 
-  RecordsView(RecordForm<V> form, List<Layer<V>> layers, Optional<RecordDatabase.Reader> database) {
+  RecordsView(RecordForm<V> form, List<Layer<V>> layers, Optional<RecordDatabase.Reader> database, ViewGaps gaps) {
     this.form = form;
     this.layers = layers;
     this.database = database;
+    this.gaps = gaps;
   }
 
   /** Passes the records of the span to the visitor, until it returns false. */
@@ -30,7 +32,7 @@ public final class RecordsView<V> implements AutoCloseable {
 
   /** Begins a scan at the first record of the span. A view has only one scan at a time. */
   public MergedScan<V> open(Span span, MergedScan.Direction direction) {
-    return new MergedScan<>(form, layers, database, span, direction);
+    return new MergedScan<>(form, layers, database, span, direction, gaps);
   }
 
   /** The same bytes for the same records, wherever they are. */

@@ -30,6 +30,16 @@ public record Span(byte[] start, byte[] end) {
     return new Span(higher(start, key), end);
   }
 
+  /** The part after this key. */
+  Span after(byte[] key) {
+    return from(only(key).end);
+  }
+
+  /** Whether no key of the span is above this one of its keys. */
+  boolean endsWith(byte[] key) {
+    return end.length == key.length + 1 && end[key.length] == 0 && Arrays.equals(key, 0, key.length, end, 0, key.length);
+  }
+
   /** The part before this key. */
   public Span before(byte[] key) {
     return new Span(start, lower(end, key));

@@ -189,6 +189,12 @@ final class SimulatedDatabase implements RecordDatabase {
       cursor.previous();
     }
 
+    /** The map keeps no deleted keys. It claims many after some moves, so that scans use their gaps. */
+    @Override
+    public long passedDeletions() {
+      return Arrays.hashCode(key()) % 2 == 0 ? Integer.MAX_VALUE : 0;
+    }
+
     @Override
     public byte[] key() {
       byte[] key = cursor.key();

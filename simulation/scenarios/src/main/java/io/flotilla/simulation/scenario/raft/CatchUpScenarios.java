@@ -37,7 +37,27 @@ public final class CatchUpScenarios {
         RaftStory.of("CU2", "BySnapshot", 3, LinkConditions.RELIABLE, SMALL + "flotilla.raft.retain-log-size = 5000",
             CatchUpScenarios::bySnapshot),
         RaftStory.of("CU6", "ByOldEntriesAfterRestarts", 3, LinkConditions.RELIABLE, SMALL + "flotilla.raft.retain-log-size = 1 MiB",
-            CatchUpScenarios::byOldEntriesAfterRestarts));
+            CatchUpScenarios::byOldEntriesAfterRestarts),
+        RaftStory.of("CU7", "FromMemory", 3, LinkConditions.RELIABLE, "flotilla.raft.log-cache-size = 16 KiB",
+            CatchUpScenarios::fromMemory));
+  }
+
+  /** The slower follower lacks more than the cache has. The leader keeps those entries, and frees them when the load ends. */
+  private static void fromMemory(Simulation simulation, RaftProbes raft) {
+    raft.agree(raft.newCommand(), 3, RaftProbes.Attempts.RETRY);
+    simulation.runUntil(Simulation::converged, LIMIT);
+    PeerId leader = raft.findLeader();
+    PeerId slower = raft.after(leader, 1);
+    simulation.world().network().setConditions(simulation.node(slower), simulation.node(leader), FAR);
+    for (int i = 0; i < MISSED; i++) {
+      String command = raft.newCommand() + "x".repeat(500);
+      CompletionStage<Reply> _ = simulation.client().submit(leader, command.getBytes(StandardCharsets.UTF_8));
+      simulation.advance(BETWEEN_WRITES);
+      RaftState state = simulation.state(leader).orElseThrow();
+      long matchIndex = ((Role.Leader) state.role()).followers().get(slower).matchIndex();
+      require(state.log().covers(matchIndex), "Old entries", "%s has dropped entries that %s lacks", leader, slower);
+    }
+    RaftProbes.await(simulation, leader, "free the entries that it has kept", state -> state.log().sizeBytes() <= 16 << 10);
   }
 
   /** The leader's journal still contains all entries that the server missed, so no snapshot is sent. */

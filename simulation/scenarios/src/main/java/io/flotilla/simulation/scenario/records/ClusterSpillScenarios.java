@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Spills on whole nodes, while other work is in progress. The groups g1 and g2 are on n1 to n3, and g1 has both shards at first. */
@@ -51,7 +52,8 @@ public final class ClusterSpillScenarios {
         of("RD11", "RemovedReplica", ClusterSpillScenarios::removedReplica),
         new Scenario("RD12", "SalvageOfFiles", ClusterSpillScenarios::salvage),
         of("RD14", "RemovedDuringTransfer", "flotilla.raft { retain-log-size = 0, log-cache-size = 0 }",
-            ClusterSpillScenarios::removedDuringTransfer));
+            ClusterSpillScenarios::removedDuringTransfer),
+        of("RD15", "QueueOnDisk", ClusterSpillScenarios::queue));
   }
 
   private static Scenario of(String id, String title, Consumer<ClusterSpillScenarios> play) {
@@ -113,6 +115,24 @@ public final class ClusterSpillScenarios {
     story.expect(() -> get(FIRST) instanceof KvReply.Found, "the key does not outlast the restart");
     story.expect(() -> get(FIRST) instanceof KvReply.NotFound, "the key does not expire");
     spill(FIRST);
+  }
+
+  /** Scans remember the spans of deleted items. Items that return to those spans must be found, before and after a spill. */
+  private void queue() {
+    List<Key> items = IntStream.range(100, 200).mapToObj(number -> Key.of(FIRST + "q" + number)).toList();
+    spill(FIRST);
+    writeAll(items.stream().map(item -> new KvRequest.Put(item, VALUE, KvRequest.Condition.ALWAYS)));
+    spill(FIRST);
+    writeAll(items.stream().map(item -> new KvRequest.Delete(item, KvRequest.Condition.ALWAYS)));
+    for (int position : List.of(50, 20, 80, 10)) {
+      writeAll(Stream.generate(() -> new KvRequest.Put(items.get(position), VALUE, KvRequest.Condition.ALWAYS)).limit(8));
+      spill(FIRST);
+    }
+  }
+
+  private void writeAll(Stream<? extends KvRequest> writes) {
+    writes.forEach(write -> story.expect(() -> !(world.kernel().await(cluster.client(DOOR).execute(write)) instanceof KvReply.Unavailable),
+        "an item is not written"));
   }
 
   private void removedReplica() {
