@@ -14,12 +14,7 @@ final class Checksum {
 
   /** Returns the record to store under {@code key}: the checksum, then the content. */
   static byte[] add(byte[] key, byte[] content) {
-    return addTo(ByteBuffer.allocate(Integer.BYTES + content.length), key, content).array();
-  }
-
-  /** Like {@link #add}, into a buffer with room for the record. */
-  static ByteBuffer addTo(ByteBuffer record, byte[] key, byte[] content) {
-    return record.putInt(of(key, content)).put(content);
+    return ByteBuffer.allocate(Integer.BYTES + content.length).putInt(of(key, content)).put(content).array();
   }
 
   /**

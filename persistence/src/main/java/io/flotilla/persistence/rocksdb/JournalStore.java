@@ -34,8 +34,6 @@ final class JournalStore {
 
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
-  /** Only operations use it, and the writer runs one at a time. */
-  private final EventBuffer buffer = new EventBuffer();
   private final AtomicLong deletions = new AtomicLong();
 
   JournalStore(RocksDatabase database, GroupSyncWriter writer) {
@@ -47,7 +45,8 @@ final class JournalStore {
   CompletableFuture<Void> write(List<Append> appends) {
     return writer.submit(batch -> {
       for (Append append : appends) {
-        buffer.put(batch, KeyLayout.event(append.persistenceId, append.sequenceNr), append.event);
+        byte[] key = KeyLayout.event(append.persistenceId, append.sequenceNr);
+        batch.put(key, Checksum.add(key, append.event));
       }
     });
   }
