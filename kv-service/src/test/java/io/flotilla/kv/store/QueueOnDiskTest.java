@@ -127,7 +127,8 @@ class QueueOnDiskTest {
         case 3, 4, 5, 6 -> put(from, to);
         case 7, 8, 9, 10, 11, 12, 13, 14 -> remove(from, Math.min(KEYS, to + 300));
         case 15 -> compareWhileWriting(from);
-        default -> compare(random.nextBoolean() ? 0 : from, KEYS, Direction.values()[random.nextInt(2)], 1 + random.nextInt(2) * KEYS);
+        default -> compare(random.nextBoolean() ? 0 : from, KEYS, random.nextBoolean() ? Direction.UP : Direction.DOWN,
+            random.nextBoolean() ? 1 : KEYS);
       }
     }
   }

@@ -30,7 +30,8 @@ import org.rocksdb.RocksDBException;
 final class BlobFileCheck {
   static final String ENDING = ".blob";
 
-  private static final Pattern NAMED_FILE = Pattern.compile(": (/.*\\.blob): ");
+  /** Only a read counts. A file that could not be written is gone too, for example on a full disk. */
+  private static final Pattern UNOPENED_FILE = Pattern.compile("for random read: (.*\\.blob): ");
   private static final int MAGIC = 0x248f37;
   private static final int VERSION = 1;
   private static final int HEADER_BYTES = 30;
@@ -65,7 +66,7 @@ final class BlobFileCheck {
 
   /** Whether RocksDB has failed because a blob file is gone. It reports that as a failure of the disk. */
   static boolean isMissingFile(RocksDBException failure) {
-    Matcher named = NAMED_FILE.matcher(String.valueOf(failure.getMessage()));
+    Matcher named = UNOPENED_FILE.matcher(String.valueOf(failure.getMessage()));
     return named.find() && Files.notExists(Path.of(named.group(1)));
   }
 

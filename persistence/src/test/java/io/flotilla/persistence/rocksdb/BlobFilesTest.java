@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rocksdb.RocksDBException;
 
 class BlobFilesTest {
   private static final int MIB = 1 << 20;
@@ -189,6 +190,13 @@ class BlobFilesTest {
   }
 
   @Test
+  void aFileThatCouldNotBeWrittenIsNoDamage() {
+    String failure = "While appending to file: %s: No space left on device".formatted(directory.resolve("000007.blob"));
+
+    assertThat(BlobFileCheck.isMissingFile(new RocksDBException(failure))).isFalse();
+  }
+
+  @Test
   void everyFlippedBitAndEveryLostEndIsFound() throws IOException {
     write("b", 1, QUIET_BYTES);
     write("b", 2, QUIET_BYTES);
@@ -232,7 +240,7 @@ class BlobFilesTest {
   }
 
   private static byte[] event(long sequenceNr, int bytes) {
-    return Contents.random(bytes, (int) sequenceNr);
+    return Contents.random(bytes, sequenceNr);
   }
 
   private List<byte[]> replay(String id) {
