@@ -31,7 +31,7 @@ final class BlobFileCheck {
   static final String ENDING = ".blob";
 
   /** Only a read counts. A file that could not be written is gone too, for example on a full disk. */
-  private static final Pattern UNOPENED_FILE = Pattern.compile("for random read: (.*\\.blob): ");
+  private static final Pattern UNOPENED_FILE = Pattern.compile("(?:stat a file for size|for random read): (.*\\.blob): ");
   private static final int MAGIC = 0x248f37;
   private static final int VERSION = 1;
   private static final int HEADER_BYTES = 30;
