@@ -75,3 +75,26 @@ etcd_leader_url() {
   done
   return 1
 }
+
+# The programs are compiled once, and get only the quick compiler. Otherwise they would take CPU time from each measurement.
+prepare_clients() { # classes
+  local sources=("${@/#/$ROOT/benchmarks/lib/clients/}")
+  prepare_peer_java
+  quietly "${JAVA%java}javac" -proc:none -cp "$(cat "$WORK/classpath")" -sourcepath "$ROOT/benchmarks/lib/clients" -d "$WORK/classes" \
+    "${sources[@]/%/.java}"
+}
+
+client() { # class, arguments
+  "${PEER_JAVA[@]}" -cp "$WORK/classes:$(cat "$WORK/classpath")" "@$ROOT/cli/jvm/cli.options" -Xmn32m --sun-misc-unsafe-memory-access=allow "$@"
+}
+
+await_zookeeper() {
+  local i
+  for i in {1..3}; do
+    for _ in $(seq 300); do
+      { exec 3<> "/dev/tcp/127.0.0.1/2751$i" && printf srvr >&3 && grep -q '^Mode' <&3; } 2> /dev/null && continue 2
+      sleep 0.2
+    done
+    fail "server $i of ZooKeeper does not serve"
+  done
+}

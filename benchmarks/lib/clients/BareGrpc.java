@@ -36,6 +36,7 @@ final class BareGrpc {
     private ByteBuffer receiving = prefix;
     private boolean hasPrefix;
     private int windowChange;
+    private Optional<String> error = Optional.empty();
 
     private Call(byte[] message, boolean isUnary) {
       request = ByteBuffer.allocate(PREFIX_BYTES + message.length).put((byte) 0).putInt(message.length).put(message).flip();
@@ -47,8 +48,8 @@ final class BareGrpc {
       while (calls.containsKey(id) && (isUnary || messages.isEmpty())) {
         readFrame();
       }
-      if (messages.isEmpty()) {
-        throw new IOException("the server has ended a call without an answer");
+      if (error.isPresent() || messages.isEmpty()) {
+        throw new ProtocolException(error.orElse("the server has ended a call without an answer"));
       }
       CodedInputStream message = UnsafeByteOperations.unsafeWrap(messages.remove()).newCodedInput();
       message.enableAliasing(true);
@@ -158,17 +159,19 @@ final class BareGrpc {
     } else if (type == GOAWAY) {
       throw new IOException("the server has closed the connection with the error " + payload.getInt(4));
     }
-    for (Call call : calls.values()) {
-      call.send();
+    if (type == WINDOW_UPDATE || type == SETTINGS) {
+      for (Call call : calls.values()) {
+        call.send();
+      }
     }
   }
 
   private void onHeaders(int flags, int id, ByteBuffer block) throws IOException {
     try {
       Http2Headers headers = decoder.decodeHeaders(id, Unpooled.wrappedBuffer(block));
-      boolean endsCall = (flags & END_STREAM) != 0 && calls.remove(id) != null;
-      if (endsCall && headers.getInt("grpc-status", -1) != 0) {
-        throw new IOException("gRPC status %s: %s".formatted(headers.get("grpc-status"), headers.get("grpc-message")));
+      Call ended = (flags & END_STREAM) == 0 ? null : calls.remove(id);
+      if (ended != null && headers.getInt("grpc-status", -1) != 0) {
+        ended.error = Optional.of("gRPC status %s: %s".formatted(headers.get("grpc-status"), headers.get("grpc-message")));
       }
     } catch (Http2Exception e) {
       throw new IOException(e);

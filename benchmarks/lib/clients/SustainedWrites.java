@@ -15,7 +15,10 @@ final class SustainedWrites {
   interface Pipeline {
     void send(long key, byte[] value) throws IOException;
 
-    /** Waits for the oldest write. Returns false if the server has refused it. */
+    /** Asks for the values with negative keys, which no load writes. ZooKeeper has only one. */
+    void sendRead() throws IOException;
+
+    /** Waits for the oldest request. Returns false if the server has refused it. */
     boolean await() throws IOException;
 
     default void finish() throws IOException {}

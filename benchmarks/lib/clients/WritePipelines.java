@@ -3,6 +3,7 @@ import module java.base;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.Code;
@@ -10,11 +11,10 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.*;
 
-/** The three protocols of {@link SustainedWrites}. */
+/** The three protocols of {@link SustainedWrites} and {@link Neighbours}. */
 final class WritePipelines {
   private WritePipelines() {}
 
-  /** Any error ends the load. */
   static final class Etcd implements SustainedWrites.Pipeline {
     private final BareGrpc grpc;
     private final Queue<BareGrpc.Call> calls = new ArrayDeque<>();
@@ -31,8 +31,18 @@ final class WritePipelines {
 
     @Override
     public boolean await() throws IOException {
-      calls.remove().next();
-      return true;
+      try {
+        calls.remove().next();
+        return true;
+      } catch (ProtocolException _) {
+        return false;
+      }
+    }
+
+    @Override
+    public void sendRead() throws IOException {
+      calls.add(grpc.start("KV/Range", RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("load/-"))
+          .setRangeEnd(ByteString.copyFromUtf8("load/.")).build()));
     }
   }
 
@@ -46,6 +56,11 @@ final class WritePipelines {
     @Override
     public void send(long key, byte[] value) throws IOException {
       http.send("PUT", "/v1/kv/load/" + key, Map.of(), new String(value, StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public void sendRead() throws IOException {
+      http.send("GET", "/v1/kv?prefix=load/-&limit=1000", Map.of(), "");
     }
 
     @Override
@@ -64,6 +79,7 @@ final class WritePipelines {
     private static final int ZNODES = 500;
     private static final int SESSION_MILLIS = 30_000;
     private static final int ANY_VERSION = -1;
+    private static final int PING_XID = -2;
     /** A reply begins with its xid and a zxid. */
     private static final int ERROR_OFFSET = 12;
 
@@ -73,9 +89,13 @@ final class WritePipelines {
     private int xid;
 
     ZooKeeper(Socket socket, boolean createsZnodes) throws IOException {
+      this(socket, createsZnodes, SESSION_MILLIS);
+    }
+
+    ZooKeeper(Socket socket, boolean createsZnodes, int sessionMillis) throws IOException {
       in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       out = new BufferedOutputStream(socket.getOutputStream(), 1 << 17);
-      write(new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[16], false));
+      write(new ConnectRequest(0, 0, sessionMillis, 0, new byte[16], false));
       readError();
       if (createsZnodes) {
         createZnodes();
@@ -83,10 +103,10 @@ final class WritePipelines {
     }
 
     private void createZnodes() throws IOException {
-      for (int key = 0; key < ZNODES; key++) {
+      for (int key = -1; key < ZNODES; key++) {
         write(new RequestHeader(++xid, OpCode.create), new CreateRequest(pathOf(key), new byte[0], Ids.OPEN_ACL_UNSAFE, 0));
       }
-      for (int key = 0; key < ZNODES; key++) {
+      for (int key = -1; key < ZNODES; key++) {
         Code error = Code.get(readError());
         if (error != Code.OK && error != Code.NODEEXISTS) {
           throw new IOException("cannot create %s: %s".formatted(pathOf(key), error));
@@ -101,6 +121,17 @@ final class WritePipelines {
     @Override
     public void send(long key, byte[] value) throws IOException {
       write(new RequestHeader(++xid, OpCode.setData), new SetDataRequest(pathOf(key), value, ANY_VERSION));
+    }
+
+    @Override
+    public void sendRead() throws IOException {
+      write(new RequestHeader(++xid, OpCode.getData), new GetDataRequest(pathOf(-1), false));
+    }
+
+    /** False if the session has ended. */
+    boolean ping() throws IOException {
+      write(new RequestHeader(PING_XID, OpCode.ping));
+      return await();
     }
 
     @Override
