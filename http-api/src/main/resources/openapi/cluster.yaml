@@ -1024,6 +1024,19 @@ components:
           type: array
           description: A key counts for its first segment, and for its first two. A slash or a colon ends a segment.
           items: {$ref: '#/components/schemas/TopRow'}
+        throttled:
+          type: array
+          description: The users whose requests have waited for admission, by their total wait. Below level 6, only at the responding node.
+          items: {$ref: '#/components/schemas/TopThrottled'}
+    TopThrottled:
+      type: object
+      required: [name, port, requests, refused, waitedMillis]
+      properties:
+        name: {type: string, description: 'The user, or the IP address of a client without one.'}
+        port: {type: string}
+        requests: {type: integer, format: int64, description: 'Those that have waited. A ZooKeeper request batch, or a page of an etcd range, counts as one.'}
+        refused: {type: integer, format: int64, description: Those of them that were never admitted.}
+        waitedMillis: {type: integer, format: int64, description: Of all of them together.}
     TopNode:
       type: object
       required: [id, windowMillis]

@@ -42,6 +42,16 @@ class TopCommandTest {
   }
 
   @Test
+  void aThrottledUserHasItsMeanWait() {
+    String answer = "200 {'throttled':[{'name':'shop','port':'etcd','requests':2000,'refused':3,'waitedMillis':90000}]}";
+    assertThat(node.run(flotilla, "top", answer)).isZero();
+    assertThat(flotilla.out()).isEqualToNormalizingNewlines("""
+        PORT  WAITED  MEAN WAIT  REFUSED  THROTTLED USER
+        etcd  2,000   45 ms      3        shop
+        """);
+  }
+
+  @Test
   void theOptionsReachTheNode() {
     assertThat(node.run(flotilla, "top --by bytes --port etcd --limit 3", BUSY)).isZero();
 

@@ -7,11 +7,18 @@ package io.flotilla.traffic;
  * @param key the key, prefix or path, or the first of several. Empty if there is none
  * @param user empty if the client has not authenticated
  * @param status in the protocol's words, such as {@code 504} or {@code DEADLINE_EXCEEDED}
+ * @param throttledNanos the part of the duration that it has waited for admission
  */
 public record ServedRequest(ClientPort port, Kind kind, String operation, String key, String user, ClientAddress address,
-    long requestBytes, long responseBytes, String status, long durationNanos) {
+    long requestBytes, long responseBytes, String status, long durationNanos, long throttledNanos) {
   /** Keys are cut after this many characters, so a port need not decode more than one further character. */
   public static final int MAX_KEY_LENGTH = 200;
+
+  /** A request that was not throttled. */
+  public ServedRequest(ClientPort port, Kind kind, String operation, String key, String user, ClientAddress address,
+      long requestBytes, long responseBytes, String status, long durationNanos) {
+    this(port, kind, operation, key, user, address, requestBytes, responseBytes, status, durationNanos, 0);
+  }
 
   /** How a report counts. */
   public enum Kind {

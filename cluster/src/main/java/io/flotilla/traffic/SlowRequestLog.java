@@ -49,6 +49,7 @@ final class SlowRequestLog {
 
   private String lineOf(ServedRequest request, long uptimeNanos) {
     long beganNanos = uptimeNanos - request.durationNanos();
+    long throttledMillis = Duration.ofNanos(request.throttledNanos()).toMillis();
     return String.join(" ", "slow request:",
         "duration=" + Duration.ofNanos(request.durationNanos()).toMillis() + "ms",
         "port=" + request.port().label(),
@@ -60,7 +61,7 @@ final class SlowRequestLog {
         "response_bytes=" + request.responseBytes(),
         "status=" + quote(request.status().toLowerCase(Locale.ROOT)), // A search for ERROR must find only that level.
         "disk=" + describe(disk, beganNanos),
-        "loop=" + describe(loops, beganNanos));
+        "loop=" + describe(loops, beganNanos)) + (throttledMillis == 0 ? "" : " throttled=" + throttledMillis + "ms");
   }
 
   private static String describe(Delays delays, long sinceNanos) {

@@ -25,7 +25,7 @@ public record ConnectionBudget(Quota served, Quota watchers, int maxFiles, int s
   /** Its objects, a small request or response, and one write. */
   private static final Memory CONNECTION = Memory.ofKibibytes(40, 16);
   private static final Memory SPARE_CONNECTION = Memory.ofKibibytes(20, 0);
-  private static final String MAX_WATCHERS = "flotilla.http.max-watchers";
+  static final String MAX_WATCHERS = "flotilla.http.max-watchers";
   private static final int MAX = 1_000_000;
   private static final int MAX_SPARE = 1024;
   private static final int SPARE_PART = 5;

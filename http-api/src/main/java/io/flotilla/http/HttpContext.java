@@ -1,7 +1,10 @@
 package io.flotilla.http;
 
+import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.port.budget.FairBudget;
+import io.flotilla.settings.SettingsReader;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -11,12 +14,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param load measures the requests of clients for the console's charts
  */
 public record HttpContext(HttpSettings settings, FairBudget budget, Bodies bodies, Watchers watchers, LoadMeter load,
-    ActorSystem<?> system) {
+    ActorSystem<?> system, ThrottledCalls throttled) {
   /** {@code clock} gives the nanoseconds by which the budget finds stalled clients. */
-  public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load, LongSupplier clock) {
+  public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load, LongSupplier clock, Throttle throttle) {
+    Duration timeout = SettingsReader.of(system.settings().config()).duration("flotilla.kv.request-timeout");
     FairBudget budget = new FairBudget(settings.maxRequestBytesInFlight(), CallMemory.SMALL_BYTES, clock);
     return new HttpContext(settings, budget, new Bodies(settings, system.executionContext()),
-        new Watchers(new Places(settings.connections())), load, system);
+        new Watchers(new Places(settings.connections())), load, system, new ThrottledCalls(throttle, timeout));
   }
 
   public LineAnswer lineAnswer(Call call, int lines) {

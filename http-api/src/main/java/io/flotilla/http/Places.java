@@ -20,7 +20,7 @@ public final class Places {
   public synchronized int roomFor(int connections) {
     open = connections;
     settle();
-    return Math.clamp(heldConnections + watchers, admitted, budget.maxFiles()) + budget.spare();
+    return Math.min(Math.max(heldConnections + watchers, admitted), budget.maxFiles()) + budget.spare();
   }
 
   /** A connection has sent its first request. False if it exceeds the limit. Unused connections cannot cause that. */
@@ -30,6 +30,17 @@ public final class Places {
       admitted++;
     }
     return hasRoom;
+  }
+
+  /** Exceeds the limit for a moment, until a displaced connection has closed. */
+  public synchronized void admitAsSuccessor() {
+    admitted++;
+  }
+
+  /** The same for a watcher. */
+  synchronized void addWatcherAsSuccessor() {
+    watchers++;
+    settle();
   }
 
   /** An admitted connection takes no more requests. */

@@ -27,6 +27,8 @@ public interface Request {
 
   RequestReport report();
 
+  ClientConnection connection();
+
   InetAddress clientAddress();
 
   /** Empty without TLS. The handshake has checked the client's certificate, if there is one. */

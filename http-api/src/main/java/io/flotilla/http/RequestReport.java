@@ -21,6 +21,7 @@ public final class RequestReport {
   private String key = "";
   private String user = "";
   private boolean hasParts;
+  private volatile long throttledNanos;
 
   public RequestReport(RequestListener listener, ClientAddress address) {
     this.listener = listener;
@@ -45,6 +46,11 @@ public final class RequestReport {
     if (key.isEmpty()) {
       key = used;
     }
+  }
+
+  /** The lines of a pipeline begin to wait together, so each reports the latest wait of any of them. */
+  void onThrottled(long waitedNanos) {
+    throttledNanos = waitedNanos;
   }
 
   /** The request waits on purpose, so it is never slow. */
@@ -100,6 +106,6 @@ public final class RequestReport {
 
   private void send(Kind as, String operation, String usedKey, long requestBytes, long responseBytes, String status) {
     listener.onServed(new ServedRequest(ClientPort.REST, as, operation, usedKey, user, address, requestBytes,
-        responseBytes, status, System.nanoTime() - startedNanos));
+        responseBytes, status, System.nanoTime() - startedNanos, throttledNanos));
   }
 }

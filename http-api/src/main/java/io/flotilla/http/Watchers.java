@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.port.budget.Holdings;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 /** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
 public final class Watchers {
   private final Places places;
+  private final Holdings holdings = new Holdings(ConnectionBudget.MAX_WATCHERS);
   private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
   private volatile boolean isStopping;
 
@@ -25,9 +27,9 @@ public final class Watchers {
     return places.watchers();
   }
 
-  /** Refuses the request (503) if the limit is reached. */
-  public void checkRoom() {
-    if (!places.hasRoomForWatcher()) {
+  /** Refuses the request (503) if the limit is reached, and its user has a fair part. */
+  public void checkRoom(ClientConnection connection) {
+    if (!places.hasRoomForWatcher() && !holdings.isBelowFairPart(connection.tenant(), 1)) {
       throw overloaded();
     }
   }
@@ -37,27 +39,49 @@ public final class Watchers {
   }
 
   /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
-  public <T> CompletionStage<T> await(Supplier<CompletionStage<T>> wait, T otherwise) {
-    if (isStopping || !places.tryAddWatcher()) {
+  public <T> CompletionStage<T> await(ClientConnection connection, Supplier<CompletionStage<T>> wait, T otherwise) {
+    if (isStopping || !maybeTakePlace(connection)) {
       return CompletableFuture.completedFuture(otherwise);
     }
     CompletableFuture<T> result = wait.get().toCompletableFuture().copy();
-    Runnable ender = () -> result.complete(otherwise);
-    enders.add(ender);
-    return result.whenComplete((_, _) -> {
-      enders.remove(ender);
-      places.removeWatcher();
-    });
+    Runnable release = hold(connection, () -> result.complete(otherwise));
+    return result.whenComplete((_, _) -> release.run());
   }
 
   /** Counts a stream from now until it is closed. Refuses the request (503) if the limit is reached. */
-  public Pieces stream(Pieces events) {
-    if (!places.tryAddWatcher()) {
+  public Pieces stream(ClientConnection connection, Pieces events) {
+    if (!maybeTakePlace(connection)) {
       throw overloaded();
     }
-    CountedStream stream = new CountedStream(events);
-    enders.add(stream);
-    return stream;
+    return new CountedStream(connection, events);
+  }
+
+  private boolean maybeTakePlace(ClientConnection connection) {
+    if (places.tryAddWatcher()) {
+      return true;
+    }
+    boolean hasPlace = holdings.maybeDisplaceFor(connection.tenant(), 1);
+    if (hasPlace) {
+      places.addWatcherAsSuccessor();
+    }
+    return hasPlace;
+  }
+
+  /** Returns the action that frees the place. A displaced watcher also loses its connection, which would keep the memory. */
+  private Runnable hold(ClientConnection connection, Runnable ender) {
+    Holdings.Holding holding = holdings.newHolding(() -> true, () -> {
+      ender.run();
+      connection.close();
+    });
+    enders.add(ender);
+    connection.setWatching(true);
+    holding.set(connection.tenant(), 1);
+    return () -> {
+      holding.release();
+      connection.setWatching(false);
+      enders.remove(ender);
+      places.removeWatcher();
+    };
   }
 
   public void stop() {
@@ -68,10 +92,12 @@ public final class Watchers {
   /** Running it ends the wait for the next piece. */
   private final class CountedStream implements Pieces, Runnable {
     private final Pieces events;
+    private final Runnable release;
     private volatile CompletableFuture<Optional<byte[]>> awaited = new CompletableFuture<>();
 
-    CountedStream(Pieces events) {
+    CountedStream(ClientConnection connection, Pieces events) {
       this.events = events;
+      this.release = hold(connection, this);
     }
 
     @Override
@@ -90,8 +116,7 @@ public final class Watchers {
 
     @Override
     public void close() {
-      enders.remove(this);
-      places.removeWatcher();
+      release.run();
       events.close();
     }
   }

@@ -29,6 +29,16 @@ class PlacesTest {
   }
 
   @Test
+  void aSuccessorUsesASpareFileUntilTheDisplacedConnectionHasClosed() {
+    Places places = new Places(new ConnectionBudget(new Quota.Fixed(1), pooled(), 1, SPARE));
+    assertThat(places.admit()).isTrue();
+    places.admitAsSuccessor();
+    assertThat(places.roomFor(2)).isEqualTo(1 + SPARE);
+    places.dismiss();
+    assertThat(places.admit()).isFalse();
+  }
+
+  @Test
   void connectionsThatStayAfterTheirLongPollsKeepTheirMemoryAndTakeNoSparePlaces() {
     Places places = new Places(new ConnectionBudget(new Quota.Fixed(1), pooled(), 100, SPARE));
     watch(places, 10);

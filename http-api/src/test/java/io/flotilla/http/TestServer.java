@@ -22,6 +22,7 @@ import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.register.RegisterPart;
+import io.flotilla.cluster.throttle.Throttles;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.http.access.AccessRoutes;
@@ -75,6 +76,7 @@ import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
@@ -157,7 +159,8 @@ final class TestServer implements AutoCloseable {
       LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock, RequestListener requests) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config, ProcessLimits.ofProcess(), new ConnectionPool(new Memory(256 << 20, 256 << 20)));
-    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock);
+    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock,
+        new Throttles(config, RaftClock.system(), new ClientTime(system, RaftClock.system())::after).of(ClientPort.REST));
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     RaftClock clock = RaftClock.system();

@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.throttle.Waits;
 import io.flotilla.cluster.top.Ranking;
 import io.flotilla.cluster.top.TopSurvey;
 import io.flotilla.traffic.ClientPort;
@@ -30,7 +31,8 @@ class TopRoutesTest {
     List<Usage> rows = Stream.of(Dimension.values()).map(dimension ->
         new Usage(ranking.port().orElse(ClientPort.REST), dimension, dimension + " " + ranking.by(), limit, 7)).toList();
     return CompletableFuture.completedFuture(
-        new TopSurvey(new TreeMap<>(Map.of("n1", Duration.ofSeconds(55))), List.of("n2"), List.of("n3"), rows));
+        new TopSurvey(new TreeMap<>(Map.of("n1", Duration.ofSeconds(55))), List.of("n2"), List.of("n3"), rows,
+            List.of(new Waits(ClientPort.ETCD, "shop", 5, 1, 9_000_000))));
   }
 
   @ParameterizedTest
@@ -40,6 +42,7 @@ class TopRoutesTest {
       top?by=bytes    | 200 | "addresses":[{"name":"ADDRESS BYTES"
       top?port=s3     | 200 | "connections":[{"name":"CONNECTION REQUESTS","port":"s3"
       top?limit=100   | 200 | "prefixes":[{"name":"PREFIX REQUESTS","port":"rest","requests":100,"bytes":7}]
+      top             | 200 | "throttled":[{"name":"shop","port":"etcd","requests":5,"refused":1,"waitedMillis":9}]
       top?by=time     | 400 | by: must be one of requests, bytes, not 'time'
       top?port=2379   | 400 | port: must be one of rest, etcd, zookeeper, s3, not '2379'
       top?limit=101   | 400 | limit: must be a whole number from 1 to 100

@@ -24,16 +24,30 @@ class WatchersTest {
 
   @Test
   void aStreamCountsBeforeItStartsAndUntilItIsClosed() {
-    Pieces stream = watchers.stream(SILENT);
-    assertThatThrownBy(() -> watchers.stream(SILENT)).isInstanceOf(RefusedException.class);
+    Pieces stream = watchers.stream(new FakeConnection("alice"), SILENT);
+    assertThatThrownBy(() -> watchers.stream(new FakeConnection("alice"), SILENT)).isInstanceOf(RefusedException.class);
 
     stream.close();
     assertThat(watchers.count()).isZero();
   }
 
   @Test
+  void anotherUserDisplacesOneOfTwoLongPolls() {
+    Watchers two = new Watchers(new Places(new ConnectionBudget(new Quota.Fixed(1), new Quota.Fixed(2), 3, 0)));
+    FakeConnection newest = new FakeConnection("alice");
+    CompletionStage<String> kept = two.await(new FakeConnection("alice"), CompletableFuture::new, "ended");
+    CompletionStage<String> lost = two.await(newest, CompletableFuture::new, "ended");
+    assertThat(two.await(new FakeConnection("bob"), CompletableFuture::new, "ended")).isNotDone();
+    assertThat(kept).isNotDone();
+    assertThat(lost).isCompletedWithValue("ended");
+    assertThat(newest.awaitsResponse()).isFalse();
+    assertThat(two.count()).isEqualTo(2);
+    assertThatThrownBy(() -> two.checkRoom(new FakeConnection("bob"))).isInstanceOf(RefusedException.class);
+  }
+
+  @Test
   void aStopEndsTheStreams() {
-    CompletionStage<Optional<byte[]>> next = watchers.stream(SILENT).next();
+    CompletionStage<Optional<byte[]>> next = watchers.stream(new FakeConnection("alice"), SILENT).next();
     watchers.stop();
     assertThat(next).isCompletedWithValue(Optional.empty());
   }

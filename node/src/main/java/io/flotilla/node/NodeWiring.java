@@ -37,6 +37,7 @@ import io.flotilla.http.cluster.TopRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
+import io.flotilla.metrics.AdmissionMetrics;
 import io.flotilla.metrics.CheckGauges;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.HealthMetrics;
@@ -53,6 +54,7 @@ import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.RequestMonitor;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -101,7 +103,8 @@ final class NodeWiring {
     NodeContext node = core.context();
     watchDelays(node);
     links.ifPresent(on -> announce(on, node));
-    http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime);
+    http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime,
+        NodeHealth.throttlesOf(node).of(ClientPort.REST));
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
     AccessFrontend access = AccessFrontend.start(node, http, settings.folder());
@@ -123,6 +126,7 @@ final class NodeWiring {
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     SlowRequestMetrics.bindTo(metrics, NodeHealth.requestsOf(node));
+    AdmissionMetrics.bindTo(metrics, NodeHealth.throttlesOf(node));
     WriteMetrics.bindTo(metrics, core.routerRun());
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());

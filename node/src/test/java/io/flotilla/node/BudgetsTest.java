@@ -18,6 +18,7 @@ import io.flotilla.net.RemotingLimits;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.TcpServer;
+import io.flotilla.s3.S3Port;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.socket.PortSettings;
@@ -185,7 +186,7 @@ class BudgetsTest {
     long documentBytes = limits.heapBytes() / 16 + limits.heapBytes() / 32;
     long wideDownloadBytes = 8 * 2 * 960 * KIB;
     sum.add(transferBytes + documentBytes, wideDownloadBytes + 2 * NETTY_CHUNK_BYTES);
-    sum.addClients(fill(s3.connections()), 32 * KIB, 320 * KIB);
+    sum.addClients(fill(s3.connections()) + S3Port.SPARE_CONNECTIONS, 32 * KIB, 320 * KIB);
     sum.add(0, s3.withLargeBuffers() * 576L * KIB);
     // Chains take at most half of the chunk port.
     sum.addConnections(chunkConnections / 2, 320 * KIB, 0, 3);

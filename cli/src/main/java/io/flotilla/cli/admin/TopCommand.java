@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla top}: the busiest clients and key prefixes. */
 @Command(name = "top",
     description = {"Shows the busiest clients and key prefixes of the last minute.",
+      "The last table has the users that were throttled, if any.",
       "It adds up all nodes, and needs the admin permission."},
     footer = {"", "A share is of the port's total. Bytes include requests and responses. A key counts for its first "
         + "segment, and for its first two. With over 100 clients or prefixes, counts can be too low.", "",
@@ -67,7 +68,7 @@ public final class TopCommand implements Callable<Integer> {
   /** The missing nodes come last, where they do not scroll away. */
   private String textOf(JsonNode top) {
     return Stream.of(totals(top), table(top, "users", "USER"), table(top, "addresses", "ADDRESS"),
-            table(top, "connections", "CONNECTION"), table(top, "prefixes", "KEY PREFIX"),
+            table(top, "connections", "CONNECTION"), table(top, "prefixes", "KEY PREFIX"), throttled(top.path("throttled")),
             missing(top.path("silentNodes"), "Not counted (no response)"),
             missing(top.path("unaskedNodes"), "Not counted until 'flotilla upgrade finish', so ask each with --endpoint"))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining(System.lineSeparator().repeat(2)));
@@ -95,6 +96,15 @@ public final class TopCommand implements Callable<Integer> {
           name.isEmpty() ? "(anonymous)" : name);
     }
     return top.path(field).isEmpty() ? "" : table.text();
+  }
+
+  private static String throttled(JsonNode rows) {
+    Tables table = new Tables("PORT", "WAITED", "MEAN WAIT", "REFUSED", "THROTTLED USER");
+    for (JsonNode row : rows) {
+      long meanMillis = row.path("waitedMillis").asLong() / Math.max(1, row.path("requests").asLong());
+      table.row(row.path("port").asText(), requests(row), meanMillis + " ms", row.path("refused").asText(), row.path("name").asText());
+    }
+    return rows.isEmpty() ? "" : table.text();
   }
 
   private static String requests(JsonNode row) {

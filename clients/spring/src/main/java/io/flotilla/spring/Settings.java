@@ -32,7 +32,7 @@ final class Settings {
       List.of(URLS, TOKEN, TOKEN_FILE, CA_FILE, SSL_BUNDLE, TIMEOUT, FAIL_FAST, LOCKS_PREFIX, LOCKS_TTL, SHEDLOCK_PREFIX);
 
   /** An application may keep the settings of its embedded node in the same file. */
-  static final Set<String> NODE_BLOCKS = Set.of("access", "cluster", "etcd", "files", "http", "insecure", "kv", "links", "log",
+  static final Set<String> NODE_BLOCKS = Set.of("access", "admission", "cluster", "etcd", "files", "http", "insecure", "kv", "links", "log",
       "loops", "mapreduce", "node", "persistence", "raft", "remoting", "serialization", "slow-requests", "zookeeper");
 
   private final List<ConfigurationPropertySource> sources;

@@ -10,6 +10,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.QuarantineMarks;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.cluster.throttle.Throttles;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
@@ -45,6 +46,7 @@ public final class NodeContext {
   private final ReplicaChecks checks = new ReplicaChecks();
   private final Optional<SpaceReclaimer> reclaimer;
   private final RequestMonitor requests;
+  private final Throttles throttles;
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
       FolderLevel folder, ServiceList services, Watchdog watchdog, NodeBudget budget) {
@@ -58,6 +60,7 @@ public final class NodeContext {
     this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas));
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
     this.requests = new RequestMonitor(RequestMonitor.thresholdOf(system().settings().config()), clock()::nanos);
+    this.throttles = new Throttles(system().settings().config(), clock(), time()::after);
   }
 
   public Contact self() {
@@ -91,6 +94,10 @@ public final class NodeContext {
 
   public ClientAdmission admission() {
     return admission;
+  }
+
+  Throttles throttles() {
+    return throttles;
   }
 
   RequestMonitor requests() {

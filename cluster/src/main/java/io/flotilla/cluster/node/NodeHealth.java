@@ -13,6 +13,7 @@ import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
 import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
 import io.flotilla.cluster.host.QuarantineMarks;
+import io.flotilla.cluster.throttle.Throttles;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Health;
 import io.flotilla.raft.PeerId;
@@ -63,6 +64,10 @@ public final class NodeHealth implements ClusterHealth {
   /** The ports report their requests here. */
   public static RequestMonitor requestsOf(NodeContext node) {
     return node.requests();
+  }
+
+  public static Throttles throttlesOf(NodeContext node) {
+    return node.throttles();
   }
 
   public static ReplicaChecks checksOf(NodeContext node) {

@@ -42,7 +42,7 @@ public record Ranking(Measure by, Optional<ClientPort> port) {
         .sorted(Comparator.comparingLong(by::of).reversed().thenComparing(Usage::port).thenComparing(Usage::name));
   }
 
-  private boolean includes(ClientPort other) {
+  boolean includes(ClientPort other) {
     return port.isEmpty() || port.get() == other;
   }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.top;
 
+import io.flotilla.cluster.throttle.Waits;
 import io.flotilla.codec.Since;
 import io.flotilla.text.Printable;
 import io.flotilla.traffic.RequestMonitor;
@@ -13,11 +14,26 @@ public sealed interface TopProtocol {
   /** The name of the answering actor under the user guardian. */
   String NAME = "top";
   int LEVEL = 5;
+  int THROTTLED_LEVEL = 6;
   /** The rows of each dimension in an answer. This keeps it below 200 KB. */
   int MAX_ROWS = 100;
 
+  /** What the answering actor receives. */
+  sealed interface Question extends TopProtocol {}
+
   @Since(LEVEL)
-  record GetBusiest(Ranking ranking, ActorRef<Busiest> replyTo) implements TopProtocol {}
+  record GetBusiest(Ranking ranking, ActorRef<Busiest> replyTo) implements Question {}
+
+  @Since(THROTTLED_LEVEL)
+  record GetTraffic(Ranking ranking, ActorRef<Traffic> replyTo) implements Question {}
+
+  /** The busiest, and the users whose requests have waited for admission. */
+  @Since(THROTTLED_LEVEL)
+  record Traffic(Busiest busiest, List<Waits> throttled) implements TopProtocol {
+    public Traffic {
+      throttled = List.copyOf(throttled);
+    }
+  }
 
   /** The names are escaped, because a key that is not UTF-8 would survive neither this message nor JSON. */
   @Since(LEVEL)

@@ -30,6 +30,7 @@ public final class ClusterKryo extends RecordModule {
         HealthProtocol.Conditions.class, CheckProtocol.GetHash.class, CheckProtocol.HashReport.class,
         GroupManager.QuarantineReplica.class, GroupManager.QuarantineOutcome.class,
         VersionRaiser.GetCodeVersion.class, VersionRaiser.CodeVersion.class,
-        TopProtocol.GetBusiest.class, TopProtocol.Busiest.class, GroupManager.Introduce.class);
+        TopProtocol.GetBusiest.class, TopProtocol.Busiest.class, GroupManager.Introduce.class,
+        TopProtocol.GetTraffic.class, TopProtocol.Traffic.class);
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 public record FileSettings(int replicationFactor, int chunkBytes, Duration holdTime, Duration memberTimeout, Duration requestTimeout,
     long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance,
     NamespaceCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep,
-    Duration complianceLimit) {
+    Duration complianceLimit, long maxUnsyncedBytes) {
 
   public static final String BLOCK = "flotilla.files";
 
@@ -52,7 +52,8 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
         RaftGroupSettings.from(root).recordsInMemoryBytes().isPresent(),
         block.duration("lifecycle-day", Duration.ofMillis(100), Duration.ofDays(1)),
         block.integer("lifecycle-step", 1, 100_000),
-        block.duration("compliance-limit", Duration.ZERO, Duration.ofDays(40_000)));
+        block.duration("compliance-limit", Duration.ZERO, Duration.ofDays(40_000)),
+        block.size("max-unsynced-size", 0, 1L << 40));
   }
 
   /** How often a node renews its pins. One renewal may fail without harm. */

@@ -46,12 +46,13 @@ final class BlockGroupWriter implements Pins.Owner {
     unconfirmed.add(send(buffer, dataLength));
   }
 
-  /** A buffer for the block group after a {@link #write}. If memory is short, the request waits for one of its own. */
+  /** A buffer for the block group after a {@link #write}. If memory is short, or too much is unsynced, the request waits for one of its own. */
   byte[] nextBuffer() {
-    while (unconfirmed.size() > 1 && unconfirmed.get(1).failure().isDone()) {
+    while (unconfirmed.size() > 1 && (unconfirmed.get(1).failure().isDone() || streams.unsynced.isAtLimit())) {
       streams.buffers.giveBack(confirmOldest());
     }
-    boolean needsOwn = unconfirmed.size() >= MAX_UNCONFIRMED_GROUPS || unconfirmed.getFirst().failure().isDone();
+    boolean isFarAhead = unconfirmed.size() >= MAX_UNCONFIRMED_GROUPS || streams.unsynced.isAtLimit();
+    boolean needsOwn = isFarAhead || unconfirmed.getFirst().failure().isDone();
     return needsOwn ? confirmOldest() : streams.buffers.takeSpare().orElseGet(this::confirmOldest);
   }
 
@@ -69,6 +70,7 @@ final class BlockGroupWriter implements Pins.Owner {
     for (int attempt = 0; ; attempt++) {
       Optional<Write> write = (isLong ? ownChunk() : streams.pool.shared()).append(buffer, dataLength);
       if (write.isPresent()) {
+        streams.unsynced.countUntil(write.get().failure(), dataLength);
         return write.get();
       }
       pauseOrGiveUp(attempt, startNanos, "each new chain has failed at once");

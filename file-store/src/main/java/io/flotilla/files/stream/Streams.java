@@ -13,6 +13,7 @@ public final class Streams {
   final Buffers buffers;
   final ChunkPool pool;
   final Pins pins;
+  final UnsyncedBytes unsynced;
   final LongAdder bytesIn = new LongAdder();
   final LongAdder bytesOut = new LongAdder();
 
@@ -22,6 +23,7 @@ public final class Streams {
     this.buffers = new Buffers(node);
     this.pool = new ChunkPool(node, random);
     this.pins = new Pins(node, pool);
+    this.unsynced = new UnsyncedBytes(node.settings().maxUnsyncedBytes());
   }
 
   public int maxLongWrites() {

@@ -11,6 +11,7 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.Usage.Dimension;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,10 @@ public final class TopRoutes {
   }
 
   private record TopJson(List<NodeJson> nodes, List<String> silentNodes, List<String> unaskedNodes, List<PortJson> ports,
-      List<RowJson> users, List<RowJson> addresses, List<RowJson> connections, List<RowJson> prefixes) {}
+      List<RowJson> users, List<RowJson> addresses, List<RowJson> connections, List<RowJson> prefixes,
+      List<ThrottledJson> throttled) {}
+
+  private record ThrottledJson(String name, String port, long requests, long refused, long waitedMillis) {}
 
   private record NodeJson(String id, long windowMillis) {}
 
@@ -63,8 +67,10 @@ public final class TopRoutes {
         .map(window -> new NodeJson(window.getKey(), window.getValue().toMillis())).toList();
     List<PortJson> ports = survey.rowsOf(Dimension.TOTAL).stream()
         .map(total -> new PortJson(total.port().label(), total.requests(), total.bytes())).toList();
+    List<ThrottledJson> throttled = survey.throttled().stream().map(row -> new ThrottledJson(row.name(), row.port().label(),
+        row.requests(), row.refused(), Duration.ofNanos(row.waitedNanos()).toMillis())).toList();
     return new TopJson(nodes, survey.silentNodes(), survey.unaskedNodes(), ports, rowsOf(survey, Dimension.USER),
-        rowsOf(survey, Dimension.ADDRESS), rowsOf(survey, Dimension.CONNECTION), rowsOf(survey, Dimension.PREFIX));
+        rowsOf(survey, Dimension.ADDRESS), rowsOf(survey, Dimension.CONNECTION), rowsOf(survey, Dimension.PREFIX), throttled);
   }
 
   private static List<RowJson> rowsOf(TopSurvey survey, Dimension dimension) {

@@ -26,9 +26,9 @@ public final class RegisterRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/registers/{name...}", RequiredPermission.READ, this::get).asLoad(),
+        Route.get("/v1/registers/{name...}", RequiredPermission.READ, http.throttled().reading(this::get)).asLoad(),
         Route.put("/v1/registers/{name...}", RequiredPermission.WRITE, this::put).asLoad(),
-        Route.delete("/v1/registers/{name...}", RequiredPermission.WRITE, this::delete).asLoad(),
+        Route.delete("/v1/registers/{name...}", RequiredPermission.WRITE, http.throttled().writing(0, this::delete)).asLoad(),
         Route.get("/v1/registers", RequiredPermission.READ, this::list));
   }
 
@@ -44,7 +44,7 @@ public final class RegisterRoutes {
     checkHeaders(call);
     OptionalLong version = versionOf(call);
     return http.bodies().read(call.request(), "value", RegisterRequest.MAX_VALUE_BYTES,
-        value -> execute(new RegisterRequest.Put(name, value, version)));
+        value -> http.throttled().write(call, value.length, () -> execute(new RegisterRequest.Put(name, value, version))));
   }
 
   private CompletionStage<Response> delete(Call call) {

@@ -93,6 +93,16 @@ final class Api {
     return CompletableFuture.completedFuture(uncached(method(request), refusal));
   }
 
+  /** Identifies the caller on a connection beyond the limit. False if the request needs no credential, or has no valid one. */
+  boolean maybeLogIn(Request request) {
+    try {
+      return callOf(request).filter(call -> !call.route().isProbe() && call.route().required() != RequiredPermission.NOTHING)
+          .map(this::identify).isPresent();
+    } catch (RefusedException _) {
+      return false;
+    }
+  }
+
   boolean isProbe(Request request) {
     return callOf(request).map(call -> call.route().isProbe()).orElse(false);
   }
@@ -146,6 +156,7 @@ final class Api {
     origins.check(call.request());
     Caller caller = credentials.callerOf(call.request());
     call.request().memory().logIn(caller);
+    call.request().connection().logIn(caller);
     call.request().report().onIdentified(caller);
     return call.from(caller);
   }

@@ -1,9 +1,12 @@
 package io.flotilla.http.server;
 
+import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.Watchers;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.Link;
 import io.flotilla.port.TcpServer;
+import io.flotilla.port.budget.Holdings;
+import io.flotilla.traffic.Tenant;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +19,7 @@ final class Connections {
   private static final Duration STREAM_END_LIMIT = Duration.ofSeconds(1);
 
   private final Watchers watchers;
+  private final Holdings holdings = new Holdings(ConnectionBudget.MAX_CONNECTIONS);
   private final ConnectionLimit probes =
       new ConnectionLimit("probes at a full HTTP port", () -> TcpServer.SPARE_CONNECTIONS, System::nanoTime);
   private final AtomicInteger open = new AtomicInteger();
@@ -38,6 +42,19 @@ final class Connections {
   /** A connection has sent its first request. False if it exceeds the limit. Idle connections do not count, so they cannot lock clients out. */
   boolean admit() {
     return watchers.places().admit();
+  }
+
+  Holdings holdings() {
+    return holdings;
+  }
+
+  /** Admits a connection in the place of another user's, if its own user has less than a fair part. */
+  boolean maybeDisplaceFor(Tenant tenant) {
+    boolean hasPlace = holdings.maybeDisplaceFor(tenant, 1);
+    if (hasPlace) {
+      watchers.places().admitAsSuccessor();
+    }
+    return hasPlace;
   }
 
   /** A probe beyond the limit may displace the oldest such probe. Otherwise unread metrics could fill the memory. */

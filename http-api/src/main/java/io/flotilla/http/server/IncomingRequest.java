@@ -1,6 +1,7 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.CallMemory;
+import io.flotilla.http.ClientConnection;
 import io.flotilla.http.Request;
 import io.flotilla.http.RequestReport;
 import io.flotilla.port.Link;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /** A request as the routes see it. */
-record IncomingRequest(RequestParser.Head head, IncomingBody body, CallMemory memory, Link link, RequestReport report)
-    implements Request {
+record IncomingRequest(RequestParser.Head head, IncomingBody body, CallMemory memory, Link link, RequestReport report,
+    ClientConnection connection) implements Request {
   @Override
   public String method() {
     return head.message().method().name();

@@ -58,13 +58,14 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private final Connections connections;
   private final RequestParser parser;
   private final Executor thread;
+  private final ConnectionState state;
   /** Of the request in progress. */
   private Optional<IncomingBody> body = Optional.empty();
   private Optional<ResponseWriter> writer = Optional.empty();
-  private boolean isBusy;
+  /** Other threads read it, to find an idle connection. */
+  private volatile boolean isBusy;
   /** From its first request until its last response, the connection counts towards the limit, if that has room. */
   private boolean isCounted;
-  private boolean hasInputEnded;
   private boolean isAdvancing;
   private boolean awaitsTurn;
   private boolean isLingering;
@@ -76,6 +77,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     this.shared = shared;
     this.connections = shared.connections;
     this.thread = shared.tasks.on(link.channel().eventLoop());
+    this.state = new ConnectionState(link, client, thread, connections.holdings().newHolding(() -> !isBusy, link::closeSoon));
     HttpSettings settings = shared.settings;
     this.parser = new RequestParser(settings.protocol(), Math.max(settings.maxValueBytes(), settings.maxBatchBytes()));
   }
@@ -108,7 +110,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     if (event instanceof IdleStateEvent) {
       link.closeNow();
     } else if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
-      hasInputEnded = true;
+      state.onInputEnded();
       if (isLingering) {
         link.closeNow();
       }
@@ -118,7 +120,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    hasInputEnded = true;
+    state.onInputEnded();
     body.ifPresent(IncomingBody::feed);
     writer.ifPresent(ResponseWriter::abort);
     parser.close();
@@ -129,6 +131,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private void dismiss() {
     if (isCounted) {
       isCounted = false;
+      state.setCounted(false);
       connections.dismiss();
     }
   }
@@ -144,7 +147,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   @Override
   public boolean hasEnded() {
-    return hasInputEnded;
+    return !state.awaitsResponse();
   }
 
   /** A request may be answered at once, which calls this method again. The loop serves the next one, so the stack does not grow. */
@@ -198,7 +201,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
       refuseAndClose(malformed.problem());
       return false;
     }
-    if (head.isEmpty() && hasInputEnded) {
+    if (head.isEmpty() && hasEnded()) {
       onLastRequestServed();
     }
     head.ifPresent(this::begin);
@@ -221,13 +224,13 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   }
 
   private void begin(RequestParser.Head head) {
-    if (!isCounted) {
-      onFirstRequest();
-    }
     isBusy = true;
     connections.busy();
     IncomingBody incoming = new IncomingBody(head.message(), link, this, parser, shared.settings);
-    IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link, shared.api.newReport(client));
+    IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link, shared.api.newReport(client), state);
+    if (!isCounted) {
+      onFirstRequest(request);
+    }
     body = Optional.of(request.body());
     Function<Request, CompletionStage<Response>> handler = isCounted ? shared.api::handle : this::handleBeyondLimit;
     var _ = CompletableFuture.completedFuture(request).thenCompose(handler)
@@ -235,9 +238,10 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   }
 
   /** New connections may displace one beyond the limit. Otherwise refused uploads could lock probes out. */
-  private void onFirstRequest() {
+  private void onFirstRequest(Request request) {
     link.cancelDeadline();
-    isCounted = connections.admit();
+    isCounted = connections.admit() || (shared.api.maybeLogIn(request) && connections.maybeDisplaceFor(state.tenant()));
+    state.setCounted(isCounted);
     if (isCounted) {
       link.keepPlace();
     }
@@ -314,7 +318,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private void finish() {
     isBusy = true;
     dismiss();
-    if (hasInputEnded || !link.channel().isOpen()) {
+    if (hasEnded() || !link.channel().isOpen()) {
       link.closeNow();
     } else {
       isLingering = true;

@@ -54,7 +54,7 @@ public final class CacheRoutes {
         Route.post("/v1/cache/holds/{hold}", RequiredPermission.READ, this::take),
         Route.get("/v1/cache/holds/{hold}", RequiredPermission.READ, this::awaitWanted).asWaiting(),
         Route.delete("/v1/cache/holds/{hold}", RequiredPermission.READ, this::release),
-        Route.get("/v1/cache/keys/{key...}", RequiredPermission.READ, this::read).asLoad());
+        Route.get("/v1/cache/keys/{key...}", RequiredPermission.READ, http.throttled().reading(this::read)).asLoad());
   }
 
   private CompletionStage<Response> take(Call call) {
@@ -85,8 +85,9 @@ public final class CacheRoutes {
     QueryParameters query = call.query("prefix", "wait");
     CacheHold hold = holdOf(call, query);
     Duration wait = query.waitLimit().filter(limit -> limit.compareTo(MIN_WAIT) > 0).orElse(MIN_WAIT);
-    http.watchers().checkRoom();
-    return http.watchers().await(() -> caches.awaitWanted(hold, wait), true).thenApply(WantedJson::new).thenApply(Answers::json);
+    http.watchers().checkRoom(call.request().connection());
+    return http.watchers().await(call.request().connection(), () -> caches.awaitWanted(hold, wait), true)
+        .thenApply(WantedJson::new).thenApply(Answers::json);
   }
 
   private CompletionStage<Response> release(Call call) {

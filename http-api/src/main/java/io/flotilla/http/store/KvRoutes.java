@@ -1,6 +1,7 @@
 package io.flotilla.http.store;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
@@ -11,6 +12,7 @@ import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
+import io.flotilla.http.ThrottledCalls;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
@@ -27,6 +29,7 @@ final class KvRoutes {
   private final ClusterDirectory directory;
   private final HttpSettings settings;
   private final Bodies bodies;
+  private final ThrottledCalls throttled;
   private final PageAnswers pages;
 
   KvRoutes(CoordinationClient client, ClusterDirectory directory, HttpContext http) {
@@ -34,18 +37,19 @@ final class KvRoutes {
     this.directory = directory;
     this.settings = http.settings();
     this.bodies = http.bodies();
+    this.throttled = http.throttled();
     this.pages = new PageAnswers(http.system().executionContext());
   }
 
   List<Route> routes() {
     return List.of(
-        Route.get("/v1/kv/{key...}", RequiredPermission.READ, this::get).asLoad(),
+        Route.get("/v1/kv/{key...}", RequiredPermission.READ, throttled.reading(this::get)).asLoad(),
         Route.put("/v1/kv/{key...}", RequiredPermission.WRITE, this::put).asLoad(),
-        Route.delete("/v1/kv/{key...}", RequiredPermission.WRITE, this::delete).asLoad(),
+        Route.delete("/v1/kv/{key...}", RequiredPermission.WRITE, throttled.writing(0, this::delete)).asLoad(),
         Route.post("/v1/kv/{key...}/append", RequiredPermission.WRITE, this::append).asLoad(),
-        Route.post("/v1/kv/{key...}/add", RequiredPermission.WRITE, this::add).asLoad(),
-        Route.get("/v1/kv", RequiredPermission.READ, this::scan).asLoad(),
-        Route.delete("/v1/kv", RequiredPermission.WRITE, this::deleteRange).asLoad(),
+        Route.post("/v1/kv/{key...}/add", RequiredPermission.WRITE, throttled.writing(0, this::add)).asLoad(),
+        Route.get("/v1/kv", RequiredPermission.READ, throttled.scanning(this::scan)).asLoad(),
+        Route.delete("/v1/kv", RequiredPermission.WRITE, throttled.writing(Demand.HEAVY_BYTES, this::deleteRange)).asLoad(),
         Route.post("/v1/batch", RequiredPermission.READ, this::batch).asLoad(),
         Route.get("/v1/transactions", RequiredPermission.OPERATE, this::transactions));
   }
@@ -70,8 +74,8 @@ final class KvRoutes {
     Lifetime lifetime = Lifetimes.of(call.caller(), key, query);
     StoreAccess.checkLifetime(call.caller(), "lease", key, lifetime);
     var writer = headers.writer(client);
-    return bodies.read(call.request(), "value", settings.maxValueBytes(), value ->
-        precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(StoreAnswers::of));
+    return bodies.read(call.request(), "value", settings.maxValueBytes(), value -> throttled.write(call, value.length, () ->
+        precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(StoreAnswers::of)));
   }
 
   private CompletionStage<Response> delete(Call call) {
@@ -86,8 +90,8 @@ final class KvRoutes {
     WriteHeaders headers = WriteHeaders.of(call);
     Precondition precondition = precondition(call, call.query("version"));
     var writer = headers.writer(client);
-    return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix ->
-        precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(StoreAnswers::ofAppend));
+    return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix -> throttled.write(call, suffix.length, () ->
+        precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(StoreAnswers::ofAppend)));
   }
 
   /** The answer shows the value. That needs no further check, because the permission to write includes reading. */
@@ -159,8 +163,10 @@ final class KvRoutes {
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
       call.request().report().onKey(firstKeyOf(batch));
-      return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
-          .thenApply(batch.onlyReads() ? call.reads()::counted : call.reads()::countedAfterWrite);
+      Demand.Kind kind = batch.onlyReads() ? Demand.Kind.READ : Demand.Kind.ofWrite(body.length);
+      return throttled.respond(call, kind, body.length, () -> writer.apply(batch)
+          .thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
+          .thenApply(batch.onlyReads() ? call.reads()::counted : call.reads()::countedAfterWrite));
     });
   }
 

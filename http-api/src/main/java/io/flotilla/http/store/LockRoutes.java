@@ -3,6 +3,7 @@ package io.flotilla.http.store;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
+import io.flotilla.http.ClientConnection;
 import io.flotilla.http.JsonFields;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
@@ -48,14 +49,16 @@ final class LockRoutes {
     StoreAccess.permitted(call, "lease", lock.unit());
     Duration wait = call.query("wait").waitLimit().orElse(Duration.ZERO);
     var writer = WriteHeaders.of(call).writer(client);
+    ClientConnection connection = call.request().connection();
     if (wait.isPositive()) {
       call.request().report().markWaiting();
-      watchers.checkRoom(); // Once the lease has its place, the response must not say that nothing was applied.
+      watchers.checkRoom(connection); // Once the lease has its place, the response must not say that nothing was applied.
     }
     return bodies.readFields(call, FIELDS, body -> CompletableFuture.completedFuture(parse(call.caller(), lock, body))).thenCompose(join -> {
       // The client cannot renew a new lease before it knows the id.
       Duration limit = join.lifetime() instanceof Lifetime.Ttl(var ttl, _) ? Collections.min(List.of(wait, ttl.dividedBy(3))) : wait;
-      return writer.apply(join).thenCompose(joined -> watchers.await(() -> client.awaitTurn(lock, joined, limit), joined)).thenApply(StoreAnswers::of);
+      return writer.apply(join).thenCompose(joined -> limit.isZero() ? CompletableFuture.completedFuture(joined)
+          : watchers.await(connection, () -> client.awaitTurn(lock, joined, limit), joined)).thenApply(StoreAnswers::of);
     });
   }
 

@@ -1,14 +1,16 @@
 package io.flotilla.http.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.cluster.throttle.Demand;
+import io.flotilla.cluster.throttle.Ticket;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Caller;
 import io.flotilla.http.LineAnswer;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
 import io.flotilla.http.RequestReport;
 import io.flotilla.http.Response;
+import io.flotilla.http.ThrottledCalls;
 import io.flotilla.http.store.PipelineParser.Accepted;
 import io.flotilla.http.store.PipelineParser.Line;
 import io.flotilla.http.store.PipelineParser.Refused;
@@ -27,7 +29,8 @@ final class PipelineRun {
   private static final Logger LOG = LoggerFactory.getLogger(PipelineRun.class);
 
   private final KvClient client;
-  private final Caller caller;
+  private final ThrottledCalls throttled;
+  private final Call call;
   private final RequestReport report;
   private final LineAnswer answer;
   private final PipelineMetrics metrics;
@@ -35,9 +38,10 @@ final class PipelineRun {
   private final AtomicInteger running = new AtomicInteger();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  PipelineRun(KvClient client, Call call, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
+  PipelineRun(KvClient client, ThrottledCalls throttled, Call call, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
     this.client = client;
-    this.caller = call.caller();
+    this.throttled = throttled;
+    this.call = call;
     this.report = call.request().report();
     this.answer = answer;
     this.metrics = metrics;
@@ -57,20 +61,33 @@ final class PipelineRun {
   }
 
   private void execute(int index, Accepted line) {
-    var _ = send(line).thenAccept(reply -> onReply(index, line, reply)).exceptionally(bug -> {
-      LOG.error("a line of a pipeline failed inside the node", bug);
-      answerWith(index, line, Answers.problem(Problem.internalError()));
-      return null;
-    });
+    Demand.Kind kind = line.operation() instanceof KvRequest.Get ? Demand.Kind.READ : Demand.Kind.ofWrite(line.sizeBytes());
+    var _ = throttled.run(call, kind, line.sizeBytes(), () -> send(line), (ticket, reply) -> measure(ticket, kind, reply))
+        .thenAccept(reply -> onReply(index, line, reply)).exceptionally(failure -> {
+          answerWith(index, line, Answers.problem(problemOf(failure)));
+          return null;
+        });
+  }
+
+  private static void measure(Ticket ticket, Demand.Kind kind, KvReply reply) {
+    if (!kind.isWrite()) {
+      ticket.onRead(reply instanceof KvReply.Found found ? found.value().length : 0);
+    } else if (reply instanceof KvReply.Written || reply instanceof KvReply.Deleted || reply instanceof KvReply.Found) {
+      ticket.onWritten();
+    }
+  }
+
+  private static Problem problemOf(Throwable failure) {
+    if (failure.getCause() instanceof RefusedException refused) {
+      return refused.problem();
+    }
+    LOG.error("a line of a pipeline failed inside the node", failure);
+    return Problem.internalError();
   }
 
   private CompletionStage<KvReply> send(Accepted line) {
-    try {
-      return line.stamp().isPresent()
-          ? client.execute((KvRequest.Write) line.operation(), line.stamp().get()) : client.execute(line.operation());
-    } catch (RuntimeException bug) {
-      return CompletableFuture.failedFuture(bug);
-    }
+    return line.stamp().isPresent()
+        ? client.execute((KvRequest.Write) line.operation(), line.stamp().get()) : client.execute(line.operation());
   }
 
   private void onReply(int index, Accepted line, KvReply reply) {
@@ -100,7 +117,7 @@ final class PipelineRun {
   private void readAgain(int index, Accepted line) {
     if (answer.isClosed()) {
       onEnded(line, "disconnected", 0);
-    } else if (caller.mayStillRead(KeyRange.only(line.operation().key().toString()))) {
+    } else if (call.caller().mayStillRead(KeyRange.only(line.operation().key().toString()))) {
       execute(index, line);
     } else {
       answerWith(index, line, Answers.problem(Problem.of(Problem.Kind.FORBIDDEN, "the permission to read has ended")));

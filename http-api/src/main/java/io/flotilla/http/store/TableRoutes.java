@@ -57,10 +57,11 @@ public final class TableRoutes {
         Route.put("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::create)),
         Route.delete("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::drop)).asWaiting(),
         Route.post("/v1/tables/{table}/sweep", RequiredPermission.WRITE, answering(this::sweep)).asWaiting(),
-        Route.get("/v1/tables/{table}/rows", RequiredPermission.READ, answering(this::scan)).asLoad(),
-        Route.get("/v1/tables/{table}/rows/{row...}", RequiredPermission.READ, answering(this::read)).asLoad(),
+        Route.get("/v1/tables/{table}/rows", RequiredPermission.READ, http.throttled().scanning(answering(this::scan))).asLoad(),
+        Route.get("/v1/tables/{table}/rows/{row...}", RequiredPermission.READ, http.throttled().reading(answering(this::read))).asLoad(),
         Route.post("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE, answering(this::mutate)).asLoad(),
-        Route.delete("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE, answering(this::deleteRow)).asLoad());
+        Route.delete("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE,
+            http.throttled().writing(0, answering(this::deleteRow))).asLoad());
   }
 
   private static Route.Handler answering(Route.Handler handler) {
@@ -164,8 +165,10 @@ public final class TableRoutes {
   private CompletionStage<Response> mutate(Call call) {
     Function<Mutation, CompletionStage<Mutated>> writer = writerOf(call);
     call.checkJson();
-    return http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body ->
-        writer.apply(TableParser.mutation(body, http.settings().maxValueBytes())).thenApply(TableAnswers::ofMutation));
+    return http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
+      Mutation mutation = TableParser.mutation(body, http.settings().maxValueBytes());
+      return http.throttled().write(call, body.length, () -> writer.apply(mutation).thenApply(TableAnswers::ofMutation));
+    });
   }
 
   private CompletionStage<Response> deleteRow(Call call) {

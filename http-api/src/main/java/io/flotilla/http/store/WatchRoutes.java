@@ -3,6 +3,7 @@ package io.flotilla.http.store;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
+import io.flotilla.http.ClientConnection;
 import io.flotilla.http.Content;
 import io.flotilla.http.Keys;
 import io.flotilla.http.Pieces;
@@ -60,17 +61,19 @@ final class WatchRoutes {
       if (!(reply instanceof WatchReply.Page now)) {
         return CompletableFuture.completedFuture(answer(call, reply));
       }
-      watchers.checkRoom();
+      ClientConnection connection = call.request().connection();
+      watchers.checkRoom(connection);
       WatchId start = after.orElse(now.next());
       boolean isHead = call.request().method().equals("HEAD");
       if (wait.isEmpty()) {
         return CompletableFuture.completedFuture(stream(isHead ? Pieces.NONE
-            : watchers.stream(new EventStream(watches, pages, metrics, topic, start, () -> caller.mayStillRead(topic.range())))));
+            : watchers.stream(connection,
+                new EventStream(watches, pages, metrics, topic, start, () -> caller.mayStillRead(topic.range())))));
       }
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
       return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(call, nothing))
-          : watchers.await(() -> watches.next(topic, start, limit), nothing)
+          : watchers.await(connection, () -> watches.next(topic, start, limit), nothing)
               .thenApplyAsync(page -> answer(call, caller.mayStillRead(topic.range()) ? page : nothing)); // Encoding would delay the hub.
     });
   }

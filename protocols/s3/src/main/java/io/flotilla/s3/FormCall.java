@@ -65,7 +65,7 @@ record FormCall(ObjectStore store) {
     FormPolicy policy = FormPolicy.parse(form.fields().get("policy"));
     policy.check(fields, Instant.now());
     ObjectName name = access.writableObject(fields.get("key"));
-    exchange.trust(); // Not earlier, because a signature stays right after its policy has expired.
+    S3Handler.throwUnlessPlaceFor(access.caller(), exchange); // Not earlier, because a signature stays right after its policy has expired.
     Optional<URI> redirect = redirectOf(fields);
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
     memory.reserveUpload(maxBytes);

@@ -48,6 +48,12 @@ final class S3Handler implements BlockingServer.Handler {
     this.requests = requests;
   }
 
+  static void throwUnlessPlaceFor(String user, Exchange exchange) {
+    if (!exchange.maybeTakePlace(user)) {
+      throw S3Error.SLOW_DOWN.because("overloaded: the limit of connections is reached");
+    }
+  }
+
   @Override
   public void handle(Exchange exchange) throws IOException {
     new Run(exchange).run();
@@ -165,7 +171,7 @@ final class S3Handler implements BlockingServer.Handler {
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
       SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
-      exchange.trust();
+      throwUnlessPlaceFor(key.name(), exchange);
       S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), Optional.of(chain), memory);
       return new S3Request(exchange.origin(), target, headers, accessOf(target, authorization, key), body, memory);
     }

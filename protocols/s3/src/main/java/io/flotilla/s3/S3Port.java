@@ -3,6 +3,7 @@ package io.flotilla.s3;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.s3.transport.BlockingServer;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.traffic.RequestListener;
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /** Listens for S3 clients. It is a service only so that it is stopped with the node. Thread-safe. */
 public final class S3Port implements Service {
+  /** A full port accepts these too, because only a request shows whether its user may displace another. */
+  public static final int SPARE_CONNECTIONS = 4;
   private static final Logger LOG = LoggerFactory.getLogger(S3Port.class);
 
   private final BlockingServer server;
@@ -22,10 +25,12 @@ public final class S3Port implements Service {
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
   public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, RequestListener requests,
       BooleanSupplier admitsClients) {
-    ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS, settings.connections()::holdUpTo, System::nanoTime);
+    ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS,
+        open -> settings.connections().holdUpTo(open) + SPARE_CONNECTIONS, System::nanoTime);
+    ConnectionPlaces places = new ConnectionPlaces(S3Settings.MAX_CONNECTIONS, settings.connections());
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
-          settings.withLargeBuffers(), settings.silenceTimeout(),
+          places, settings.withLargeBuffers(), settings.silenceTimeout(),
           new S3Handler(store, settings.domain(), keys, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"

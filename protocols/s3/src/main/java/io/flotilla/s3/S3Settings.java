@@ -51,6 +51,7 @@ public record S3Settings(String host, int port, Quota connections, int withLarge
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
     Memory each = CONNECTION.plus(ServerTls.memoryIf(tls.isPresent()));
+    var _ = pool.setAside(each, 1, S3Port.SPARE_CONNECTIONS, S3Port.SPARE_CONNECTIONS);
     return new S3Settings(SettingsReader.of(root).text("flotilla.http.host"),
         block.integer("port", 0, SettingsReader.MAX_PORT),
         pool.newQuota(Claim.read(SettingsReader.of(root), MAX_CONNECTIONS, MAX, each), limits.files().forS3()),

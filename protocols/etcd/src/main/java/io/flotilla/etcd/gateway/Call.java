@@ -8,6 +8,7 @@ import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.Share;
+import io.flotilla.traffic.Tenant;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -27,17 +28,21 @@ final class Call {
 
   final Method method;
   final Metadata metadata;
+  final Tenant tenant;
+  final CallThrottle.Turns turns = new CallThrottle.Turns();
   final long beganNanos;
   final Sink sink;
   final Self self;
   final AnswerShare memory;
   private final SequencedSet<Consumer<Code>> endActions = new LinkedHashSet<>();
   private CompletionStage<Void> turn = completedFuture(null);
-  private boolean isEnded;
+  /** The throttle reads it on other threads. */
+  private volatile boolean isEnded;
 
-  Call(Method method, Metadata metadata, Sink sink, Account account, Self self, SharedEvents sharedEvents) {
+  Call(Method method, Metadata metadata, Tenant tenant, Sink sink, Account account, Self self, SharedEvents sharedEvents) {
     this.method = method;
     this.metadata = metadata;
+    this.tenant = tenant;
     this.sink = sink;
     this.self = self;
     memory = new AnswerShare(account, sharedEvents, self, () -> fail(EtcdError.TIMED_OUT));

@@ -209,6 +209,7 @@ final class Dispatcher {
       return;
     }
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
+    failAll(call -> call.turns.isOverdue(nowNanos), EtcdError.TIMED_OUT);
     context.answers.endStalled();
     maintenance.onTick(nowNanos);
     cluster.onTick();

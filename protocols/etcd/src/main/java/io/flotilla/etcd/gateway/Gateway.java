@@ -15,6 +15,7 @@ import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.RequestListener;
+import io.flotilla.traffic.Tenant;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,6 +47,11 @@ public final class Gateway {
     /** Counts bytes of the call's connection as the call's progress, so that it does not count as stalled. */
     public void onConnectionSent(long bytes) {
       call.memory.onSent(bytes);
+    }
+
+    /** How long the call has waited for admission so far. */
+    public long throttledNanos() {
+      return call.turns.waitedNanos();
     }
 
     /** The client of a stream sends no more requests. */
@@ -108,8 +114,8 @@ public final class Gateway {
     return answers.newAccount(user);
   }
 
-  public Exchange open(Method method, Metadata metadata, Account account, Sink sink) {
-    return new Exchange(new Call(method, metadata, sink, account, self, sharedEvents));
+  public Exchange open(Method method, Metadata metadata, Tenant tenant, Account account, Sink sink) {
+    return new Exchange(new Call(method, metadata, tenant, sink, account, self, sharedEvents));
   }
 
   /** Counts a call that the port does not open, and returns the exception for it. */
@@ -118,6 +124,10 @@ public final class Gateway {
     events.started(method);
     events.ended(method, sent.code(), 0);
     return sent.exception();
+  }
+
+  public User userBeforeLogin() {
+    return access.isOn() ? User.STRANGER : User.UNCHECKED;
   }
 
   /** With access control, throws an {@link EtcdException} unless the caller proves a name. */

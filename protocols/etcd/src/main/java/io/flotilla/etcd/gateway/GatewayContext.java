@@ -1,6 +1,7 @@
 package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdQuery.Evaluate;
 import io.flotilla.etcd.store.EtcdReply;
@@ -10,6 +11,7 @@ import io.flotilla.etcd.store.Write;
 import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.ResponseHeader;
 import io.flotilla.port.budget.FairBudget;
+import io.flotilla.traffic.ClientPort;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
@@ -26,6 +28,7 @@ final class GatewayContext {
   final Self self;
   final FairBudget answers;
   final Pacer pacer;
+  final CallThrottle throttle;
   final Pages pages;
   final Feed feed;
   final RandomGenerator random;
@@ -49,7 +52,8 @@ final class GatewayContext {
     this.self = self;
     replicas = new Replicas(node);
     pacer = new Pacer(self::pause);
-    pages = new Pages(group, leadership, self, pacer, node::folderLevel);
+    throttle = new CallThrottle(NodeHealth.throttlesOf(node).of(ClientPort.ETCD), group.limit(), self);
+    pages = new Pages(group, leadership, self, pacer, throttle, node::folderLevel);
     feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);

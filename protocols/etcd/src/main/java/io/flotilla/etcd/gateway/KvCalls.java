@@ -2,6 +2,7 @@ package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.etcd.store.EtcdQuery.AtRevision;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Operation;
@@ -28,13 +29,14 @@ final class KvCalls {
 
   CompletionStage<Body> range(Call call, RangeRequest request) {
     Operation _ = checked(call, request);
+    call.turns.appliesToReads = true;
     return listings.range(call, request, new AtRevision(request.revision()))
         .thenApply(listing -> listing.asRange(context.header(listing.revision())));
   }
 
   /** A put or a deletion. */
   CompletionStage<Body> write(Call call, KeyRequest request) {
-    return context.execute(call, Transaction.of(checked(call, request)))
+    return executeInTurn(call, Transaction.of(checked(call, request)), false)
         .thenCompose(executed -> new TxnAnswer(listings, call, executed).ofOnly(request, context::header));
   }
 
@@ -42,8 +44,17 @@ final class KvCalls {
     Transaction transaction = Transactions.transactionOf(request, context.settings.maxOperations());
     WrittenKeys.check(transaction);
     Transactions.requireRights(request, context.rightsOf(call));
-    return (isSerializable(request) ? context.evaluateLocally(transaction) : context.execute(call, transaction))
+    return executeInTurn(call, transaction, isSerializable(request))
         .thenCompose(executed -> new TxnAnswer(listings, call, executed).of(request, context.header(executed.revision())));
+  }
+
+  private CompletionStage<Outcome.Executed> executeInTurn(Call call, Transaction transaction, boolean isSerializable) {
+    if (transaction.mayChangeKeys()) {
+      return context.throttle.write(call, transaction, () -> context.execute(call, transaction));
+    }
+    call.turns.appliesToReads = true;
+    return context.throttle.read(call, Demand.Kind.READ, _ -> 0,
+        () -> isSerializable ? context.evaluateLocally(transaction) : context.execute(call, transaction));
   }
 
   /** Whether it has only serializable ranges. One without any operation has not asked for that. */

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.etcd.store.Change;
 import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.EtcdQuery;
@@ -43,17 +44,19 @@ final class Pages {
   private final SerializableReads serializable;
   private final Self self;
   private final Pacer pacer;
+  private final CallThrottle throttle;
   private final IntSupplier level;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, List<CompletableFuture<EtcdReply>>> shared = new HashMap<>();
 
   /** {@code level} is one that all nodes understand. */
-  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, IntSupplier level) {
+  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, CallThrottle throttle, IntSupplier level) {
     this.group = group;
     this.leadership = leadership;
     this.serializable = new SerializableReads(group, leadership, self);
     this.self = self;
     this.pacer = pacer;
+    this.throttle = throttle;
     this.level = level;
   }
 
@@ -89,24 +92,25 @@ final class Pages {
 
   /** With {@code maybeStale}, the scan is serializable. */
   CompletionStage<Scanned> scan(Call call, Scan scan, boolean maybeStale) {
-    return withinMemory(call, () -> askForPage(scan, scan, maybeStale)).thenApply(Scanned.class::cast);
+    return withinMemory(call, () -> askForPage(call, scan, scan, maybeStale)).thenApply(Scanned.class::cast);
   }
 
   /** The same for a page that the caller drops at once. It needs no room, so calls that hold a page never wait for each other. */
   CompletionStage<Scanned> survey(Call call, Scan scan, boolean maybeStale) {
     call.requireOpen();
-    return askForPage(scan, scan, maybeStale).thenApply(Scanned.class::cast);
+    return askForPage(call, scan, scan, maybeStale).thenApply(Scanned.class::cast);
   }
 
   /** Like {@link #scan}. A page that is only measured needs no room. */
   CompletionStage<Encoded> encoded(Call call, EncodedScan query, boolean maybeStale) {
     return withinMemory(call, () -> level.getAsInt() >= EncodedScan.LEVEL
-        ? askForPage(query, query.scan(), maybeStale)
-        : askForPage(query.plain(), query.scan(), maybeStale).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
+        ? askForPage(call, query, query.scan(), maybeStale)
+        : askForPage(call, query.plain(), query.scan(), maybeStale).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
   }
 
-  private CompletionStage<EtcdReply> askForPage(EtcdQuery query, Scan scan, boolean maybeStale) {
-    return maybeStale ? askSerializably(query) : ask(query, scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition());
+  private CompletionStage<EtcdReply> askForPage(Call call, EtcdQuery query, Scan scan, boolean maybeStale) {
+    return throttle.read(call, scan.keys().isOneKey() ? Demand.Kind.READ : Demand.Kind.SCAN, Pages::sizeOf,
+        () -> maybeStale ? askSerializably(query) : ask(query, scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition()));
   }
 
   /** A page at a position is the same at each replica that has reached it. So it needs no round, and depends on no clock. */

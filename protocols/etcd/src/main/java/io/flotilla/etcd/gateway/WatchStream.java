@@ -20,8 +20,8 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -45,9 +45,9 @@ final class WatchStream {
   private final GatewayContext context;
   private final Feed feed;
   private final Call call;
-  private final WatcherCount count;
+  private final WatcherCount.OfStream count;
   private final Runnable advance = this::advance;
-  private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+  private final SequencedMap<Long, Watcher> watchers = new LinkedHashMap<>();
   private final Set<Watcher> behind = new LinkedHashSet<>();
   /** As in etcd, a compacted watcher keeps its id until the client cancels it. */
   private final SequencedSet<Long> compactedIds = new LinkedHashSet<>();
@@ -67,7 +67,7 @@ final class WatchStream {
     this.context = context;
     this.feed = context.feed;
     this.call = call;
-    this.count = count;
+    this.count = count.newStream(call.tenant, () -> endWith(watchers.lastEntry().getValue(), EtcdError.TOO_MANY_REQUESTS));
     idleNanos = context.self.nanos();
     call.onEnd(_ -> {
       List.copyOf(watchers.values()).forEach(this::remove);
@@ -215,11 +215,15 @@ final class WatchStream {
       context.rightsOf(call).requireRead(watcher.keys());
       return true;
     } catch (EtcdException refused) {
-      remove(watcher);
-      send(WatchResponse.ofEnd(context.header(feed.revision()), watcher.id, reasonOf(refused.error())));
-      context.self.tell(new AdvanceWatchers(this));
+      endWith(watcher, refused.error());
       return false;
     }
+  }
+
+  private void endWith(Watcher watcher, EtcdError error) {
+    remove(watcher);
+    send(WatchResponse.ofEnd(context.header(feed.revision()), watcher.id, reasonOf(error)));
+    context.self.tell(new AdvanceWatchers(this));
   }
 
   // Progress

@@ -3,12 +3,47 @@ package io.flotilla.etcd.gateway;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.net.Quota;
+import io.flotilla.port.budget.Holdings;
+import io.flotilla.traffic.Tenant;
 
-/** Limits the watchers of a node. One with long keys counts several times. */
+/** Limits the watchers of a node, and gives each user a fair part of them. One with long keys counts several times. */
 final class WatcherCount {
   private static final int KEY_BYTES_OF_ONE = 256;
 
+  /** The watchers of one call. */
+  final class OfStream {
+    private final Tenant tenant;
+    private final Holdings.Holding holding;
+    private long ownWeight;
+
+    private OfStream(Tenant tenant, Runnable endOne) {
+      this.tenant = tenant;
+      holding = holdings.newHolding(() -> true, endOne);
+    }
+
+    void add(KeySpan keys) {
+      while (!quota.tryHold(weight + weightOf(keys))) {
+        EtcdError.TOO_MANY_REQUESTS.unless(holdings.maybeDisplaceFor(tenant, weightOf(keys)));
+      }
+      change(keys, 1);
+    }
+
+    void remove(KeySpan keys) {
+      change(keys, -1);
+      var _ = quota.holdUpTo(weight);
+    }
+
+    private void change(KeySpan keys, int watchers) {
+      int before = count;
+      count = before + watchers;
+      weight += watchers * weightOf(keys);
+      ownWeight += watchers * weightOf(keys);
+      holding.set(tenant, ownWeight);
+    }
+  }
+
   private final Quota quota;
+  private final Holdings holdings = new Holdings("flotilla.etcd.max-watchers");
   private long weight;
   private volatile int count;
 
@@ -22,20 +57,9 @@ final class WatcherCount {
     return count;
   }
 
-  void add(KeySpan keys) {
-    EtcdError.TOO_MANY_REQUESTS.unless(quota.tryHold(weight + weightOf(keys)));
-    change(keys, 1);
-  }
-
-  void remove(KeySpan keys) {
-    change(keys, -1);
-    var _ = quota.holdUpTo(weight);
-  }
-
-  private void change(KeySpan keys, int watchers) {
-    int before = count;
-    count = before + watchers;
-    weight += watchers * weightOf(keys);
+  /** {@code endOne} must remove one of the stream's watchers, whose place another user gets. */
+  OfStream newStream(Tenant tenant, Runnable endOne) {
+    return new OfStream(tenant, endOne);
   }
 
   private static long weightOf(KeySpan keys) {

@@ -12,6 +12,7 @@ import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /**
  * Reports one call to the node's {@link RequestListener}. Most calls are reported at their end. A call that waits on
@@ -33,6 +34,7 @@ final class CallReport {
   private boolean isRenewing;
   private boolean hasKey;
   private boolean hasEnded;
+  private LongSupplier throttledNanos = () -> 0;
 
   CallReport(RequestListener listener, ClientAddress address) {
     this.listener = listener;
@@ -44,6 +46,10 @@ final class CallReport {
     if (method.mayWait() || method == Method.DEFRAGMENT || method == Method.MOVE_LEADER) {
       kind = Kind.WAITING;
     }
+  }
+
+  void onOpened(LongSupplier waitedNanos) {
+    throttledNanos = waitedNanos;
   }
 
   void onPlainRequest(String path) {
@@ -104,7 +110,7 @@ final class CallReport {
   private void send(Kind as, String usedKey, String status) {
     if (!hasEnded) {
       listener.onServed(new ServedRequest(ClientPort.ETCD, as, operation, usedKey, user, address, requestBytes,
-          responseBytes, status, System.nanoTime() - beganNanos));
+          responseBytes, status, System.nanoTime() - beganNanos, throttledNanos.getAsLong()));
       isCounted = true;
       requestBytes = 0;
       responseBytes = 0;

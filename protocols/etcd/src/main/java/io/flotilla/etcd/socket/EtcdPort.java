@@ -80,7 +80,7 @@ public final class EtcdPort implements Service {
   private static TcpServer listen(PortSettings settings, EventLoops loops, TcpServer.Protocol protocol) {
     Optional<ServerTls> tls =
         settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
-    ConnectionLimit limit = new ConnectionLimit(Places.SETTING,
+    ConnectionLimit limit = new ConnectionLimit(Requests.MAX_CONNECTIONS,
         open -> settings.connections().holdUpTo(open) + TcpServer.SPARE_CONNECTIONS, System::nanoTime);
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
     try {

@@ -1,6 +1,7 @@
 package io.flotilla.etcd.socket;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
@@ -10,6 +11,7 @@ import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -131,6 +133,9 @@ final class Http2Streams extends Http2ConnectionHandler {
         Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), head);
         streams.put(id, outlet);
         outlet.connect(requests.open(head, outlet, true));
+      }
+      if (peer.isTurnedAway && !connection().goAwaySent()) { // The client may repeat the later streams at another node (RFC 9113 §8.7).
+        var _ = goAway(context, Math.max(0, id - 2), Http2Error.NO_ERROR.code(), Unpooled.EMPTY_BUFFER, context.newPromise());
       }
       if (endsStream && streams.containsKey(id)) {
         streams.get(id).incoming().onEnd();

@@ -68,7 +68,8 @@ abstract class PortCall implements Incoming, Sink {
     this.head = head;
     peer = head.peer();
     place = peer.accounts.calls().newShare();
-    exchange = requests.gateway().open(method, head.metadata(), peer.accounts.answers(), this);
+    exchange = requests.gateway().open(method, head.metadata(), peer.tenant(), peer.accounts.answers(), this);
+    head.report().onOpened(exchange::throttledNanos);
     arrivingSinceNanos = method.hasManyRequests() ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
   }
 
@@ -89,7 +90,9 @@ abstract class PortCall implements Incoming, Sink {
 
   /** False if the port has too many calls. */
   final boolean tryTakePlace() {
-    return place.tryGrow(1);
+    boolean hasPlace = place.tryGrow(1);
+    peer.openCalls.addAndGet((int) place.bytes());
+    return hasPlace;
   }
 
   final boolean takesInput() {
@@ -237,6 +240,7 @@ abstract class PortCall implements Incoming, Sink {
   @Override
   public final void onClosed() {
     endInput();
+    peer.openCalls.addAndGet((int) -place.bytes());
     place.close();
     if (!isAnswered) {
       head.report().onEnded(Code.CANCELLED);

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.flotilla.port.ClientFailures;
 import io.flotilla.port.Link;
+import io.flotilla.port.budget.User;
 import io.flotilla.tls.CommonName;
+import io.flotilla.traffic.ClientAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -20,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * Tells HTTP/2 from HTTP/1.1 by the first bytes, with TLS too. Then it puts the handler of that protocol in its own
  * place.
  *
- * <p>A full port speaks only HTTP/1.1 on new connections. After the first frame of HTTP/2, a gRPC client would count the
- * node as usable, and would send it calls that other nodes could serve.
+ * <p>A full port speaks only HTTP/1.1 on new connections that can displace no other. After the first frame of HTTP/2, a gRPC
+ * client would count the node as usable, and would send it calls that other nodes could serve.
  */
 final class ProtocolChooser extends ByteToMessageDecoder {
   private static final String HTTP2_START = "PRI ";
@@ -33,7 +35,7 @@ final class ProtocolChooser extends ByteToMessageDecoder {
   ProtocolChooser(Link link, Requests requests) {
     this.link = link;
     this.requests = requests;
-    isSpare = requests.places().areTaken();
+    isSpare = !requests.places().mayHavePlaceFor(User.tenantOf(requests.gateway().userBeforeLogin(), ClientAddress.of(link.peer()).host()));
     if (isSpare) {
       link.offerProtocols("http/1.1", "h2");
     }
@@ -46,10 +48,10 @@ final class ProtocolChooser extends ByteToMessageDecoder {
       boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
       if (isHttp2 && isSpare) {
         in.skipBytes(in.readableBytes());
-        requests.places().turnAway(link);
+        requests.turnAway(link);
         return;
       }
-      Peer peer = new Peer(link, requests.newAccounts(), link.tlsSession().flatMap(CommonName::of));
+      Peer peer = new Peer(link, requests.newAccounts(), requests.places(), link.tlsSession().flatMap(CommonName::of));
       context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests),
           new Ending(link));
       context.pipeline().remove(this);

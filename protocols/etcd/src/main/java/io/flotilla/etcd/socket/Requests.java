@@ -7,17 +7,24 @@ import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
 import io.flotilla.etcd.wire.Request;
+import io.flotilla.port.ConnectionPlaces;
+import io.flotilla.port.Link;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.Tenant;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds out what a request is for, and counts the calls of all connections. Thread-safe. */
 final class Requests {
   /** For a connection's first bytes, and for each request from its first byte to its last. */
   static final Duration ARRIVAL_LIMIT = Duration.ofSeconds(30);
 
+  static final String MAX_CONNECTIONS = "flotilla.etcd.max-connections";
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
   /** etcd lets gRPC receive this much more than a request may have, and has another error beyond that. */
   private static final int GRPC_SPARE_BYTES = 512 * 1024;
   /** Any page could otherwise post to a port on loopback. */
@@ -33,13 +40,13 @@ final class Requests {
   private final FairBudget paused;
   private final FairBudget probes =
       new FairBudget(PortSettings.PROBE_BYTES, PortSettings.PROBE_ALLOWANCE_BYTES, System::nanoTime);
-  private final Places places;
+  private final ConnectionPlaces places;
 
   Requests(PortSettings settings, Gateway gateway, PortMetrics metrics) {
     this.settings = settings;
     this.gateway = gateway;
     this.metrics = metrics;
-    places = new Places(settings.connections());
+    places = new ConnectionPlaces(MAX_CONNECTIONS, settings.connections());
     plain = new PlainRequests(gateway, metrics);
     calls = new FairBudget(settings.maxCalls(), 1, System::nanoTime); // So strangers cannot keep a client from its login.
     memory = new FairBudget(settings.maxBytesInFlight(), PortSettings.ALLOWANCE_BYTES, System::nanoTime);
@@ -58,8 +65,14 @@ final class Requests {
     return metrics;
   }
 
-  Places places() {
+  ConnectionPlaces places() {
     return places;
+  }
+
+  /** Closes a connection that is not a probe's, so that its client tries another node. */
+  void turnAway(Link link) {
+    LOG.warn("The limit of {} connections is reached ({}), so new ones serve only probes", settings.connections().limit(), MAX_CONNECTIONS);
+    link.closeSoon();
   }
 
   Accounts newAccounts() {
@@ -93,8 +106,9 @@ final class Requests {
           .orElseThrow(() -> refusalOf(path, isGrpc).exception());
       head.report().onMethod(method);
       var _ = recognise(head);
-      if (!head.peer().hasPlace && places.areTaken()) {
-        places.turnAway(head.peer().link);
+      if (!maybeTakePlace(head.peer(), method)) {
+        head.peer().isTurnedAway = true;
+        turnAway(head.peer().link);
         head.report().onEnded(Code.UNAVAILABLE);
         return Incoming.IGNORED;
       }
@@ -123,11 +137,20 @@ final class Requests {
         peer.user = user;
         peer.accounts.logIn(user.get());
       }
-      places.maybeGiveTo(peer);
+      peer.place.maybeTakeFree(peer.tenant());
       return Optional.empty();
     } catch (EtcdException nameless) {
       return peer.user.isPresent() ? Optional.empty() : Optional.of(nameless.error());
     }
+  }
+
+  /** Whether the call may go on. A client with a password must log in before it can claim a place. */
+  private boolean maybeTakePlace(Peer peer, Method method) {
+    if (peer.user.isEmpty()) {
+      return method == Method.AUTHENTICATE ? places.mayHavePlaceFor(Tenant.STRANGERS) : !places.areTaken();
+    }
+    peer.place.maybeTake(peer.tenant());
+    return peer.place.isTaken();
   }
 
   private static EtcdError refusalOf(String path, boolean isGrpc) {

@@ -1,6 +1,7 @@
 package io.flotilla.s3.transport;
 
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
@@ -43,8 +44,8 @@ public final class BlockingServer {
   private final TcpServer server;
 
   /** Throws an {@link IOException} if the port cannot be used. */
-  public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, int withLargeBuffers,
-      Duration silenceTimeout, Handler handler, BooleanSupplier admitsClients) throws IOException {
+  public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, ConnectionPlaces places,
+      int withLargeBuffers, Duration silenceTimeout, Handler handler, BooleanSupplier admitsClients) throws IOException {
     TcpServer.Setup setup = new TcpServer.Setup(loops.all(), address, BACKLOG,
         tls.map(files -> new ServerTls(files, false)), Optional.of(limit));
     server = listen(setup, new TcpServer.Protocol() {
@@ -63,7 +64,7 @@ public final class BlockingServer {
         Buffers buffers = connections.size() < withLargeBuffers ? Buffers.LARGE : Buffers.SMALL;
         link.channel().config()
             .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, buffers.readBytes));
-        Connection connection = new Connection(link, buffers, silenceTimeout, handler);
+        Connection connection = new Connection(link, places, buffers, silenceTimeout, handler);
         connections.add(connection);
         return connection.start().thenRun(() -> connections.remove(connection));
       }

@@ -1,7 +1,9 @@
 package io.flotilla.s3.transport;
 
+import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.Tenant;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -14,6 +16,7 @@ final class Connection {
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
   private final Link link;
+  private final ConnectionPlaces.Place place;
   private final ClientAddress client;
   private final BlockingServer.Handler handler;
   private final long silenceNanos;
@@ -22,9 +25,11 @@ final class Connection {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isBusy;
   private volatile boolean isStopping;
+  private boolean isTurnedAway;
 
-  Connection(Link link, Buffers buffers, Duration silenceTimeout, BlockingServer.Handler handler) {
+  Connection(Link link, ConnectionPlaces places, Buffers buffers, Duration silenceTimeout, BlockingServer.Handler handler) {
     this.link = link;
+    this.place = places.newPlace(link, () -> !isBusy);
     this.client = ClientAddress.of(link.peer());
     this.handler = handler;
     silenceNanos = silenceTimeout.toNanos();
@@ -48,8 +53,8 @@ final class Connection {
     return ended;
   }
 
-  boolean isStopping() {
-    return isStopping;
+  boolean takesMoreRequests() {
+    return !isStopping && !isTurnedAway;
   }
 
   boolean hasTls() {
@@ -64,8 +69,11 @@ final class Connection {
     return link.peer();
   }
 
-  void keepPlace() {
-    link.keepPlace();
+  /** Without a place, the connection ends after this request. */
+  boolean maybeTakePlace(String user) {
+    place.maybeTake(Tenant.of(user, client.host()));
+    isTurnedAway = !place.isTaken();
+    return place.isTaken();
   }
 
   void disconnect() {

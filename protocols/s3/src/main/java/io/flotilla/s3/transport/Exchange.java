@@ -73,9 +73,9 @@ public final class Exchange {
     return outbox.sentBytes() - earlierSentBytes;
   }
 
-  /** The client has proved who it is, so new connections no longer displace this one. */
-  public void trust() {
-    connection.keepPlace();
+  /** The client has proved who it is, so new connections no longer displace this one. False if the port has no place for it. */
+  public boolean maybeTakePlace(String user) {
+    return connection.maybeTakePlace(user);
   }
 
   /** Reports each wait for the client from now on. */
@@ -129,7 +129,7 @@ public final class Exchange {
   public OutputStream respond(ResponseHead head, long bodyBytes) throws IOException {
     status = head.status();
     boolean wantsMore = request.protocolVersion().isKeepAliveDefault() && HttpUtil.isKeepAlive(request);
-    keepsAlive = wantsMore && reader.isBodyRead() && !owesContinue && !connection.isStopping();
+    keepsAlive = wantsMore && reader.isBodyRead() && !owesContinue && connection.takesMoreRequests();
     outbox.begin(head.withLength(bodyBytes).encode(keepsAlive), isHead() ? 0 : bodyBytes);
     return outbox;
   }

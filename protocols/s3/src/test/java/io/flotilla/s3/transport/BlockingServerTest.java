@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.net.Quota;
+import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
@@ -43,7 +45,8 @@ class BlockingServerTest {
 
   private void start(Duration silenceTimeout) throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls,
-        new ConnectionLimit("test", () -> 2, System::nanoTime), 1, silenceTimeout, exchange -> {
+        new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Quota.Fixed(2)),
+        1, silenceTimeout, exchange -> {
           try {
             handle(exchange);
           } catch (IOException e) {
@@ -53,7 +56,7 @@ class BlockingServerTest {
   }
 
   private static void handle(Exchange exchange) throws IOException {
-    exchange.trust();
+    boolean _ = exchange.maybeTakePlace("user");
     switch (exchange.malformation().isPresent() ? "/refuse" : exchange.target()) {
       case "/refuse" -> exchange.respond(new ResponseHead(400).with("Why", "a\r\nb"), "no".getBytes(UTF_8));
       case "/endless" -> {

@@ -29,5 +29,7 @@ public enum CloseReason {
   TOO_MANY_WATCHES,
   /** An import or a restore has closed the tree. */
   IMPORTING,
-  NODE_STOPPING
+  NODE_STOPPING,
+  /** A request batch has waited too long for admission. Neither it nor any later request was applied. */
+  THROTTLED
 }

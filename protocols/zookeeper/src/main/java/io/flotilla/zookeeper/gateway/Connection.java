@@ -1,5 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.port.budget.User;
+import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeReply;
@@ -134,6 +136,10 @@ final class Connection {
     }
   }
 
+  Tenant tenant() {
+    return User.tenantOf(credentials.user(), socket.address().host());
+  }
+
   private void noteActivity() {
     heardNanos = gateway.nanos();
     unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(heardNanos));
@@ -177,6 +183,9 @@ final class Connection {
   void onTick() {
     if (!(phase instanceof Serving serving)) {
       return;
+    }
+    if (serving.batches().isThrottled() && socket.isPaused()) {
+      noteActivity(); // The node itself keeps the pings out.
     }
     long nowNanos = gateway.nanos();
     if (nowNanos - heardNanos > timeout.toNanos()) {

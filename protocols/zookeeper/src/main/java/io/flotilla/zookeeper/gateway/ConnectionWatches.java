@@ -1,5 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.port.budget.Holdings;
+import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.Comparator;
@@ -7,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** The watches of one connection. It is subscribed to those that it has, and to those that its request batch in progress asks for. */
 final class ConnectionWatches {
@@ -14,13 +17,18 @@ final class ConnectionWatches {
 
   private final Subscriptions subscriptions;
   private final RequestBatches owner;
+  private final Supplier<Tenant> tenant;
+  private final Holdings.Holding holding;
   /** A hash table would keep its largest capacity after the watches have fired. */
   private final Set<Watch> active = new TreeSet<>(ORDER);
   private Set<Watch> wanted = Set.of();
+  private long weight;
 
-  ConnectionWatches(Subscriptions subscriptions, RequestBatches owner) {
+  ConnectionWatches(Subscriptions subscriptions, RequestBatches owner, Supplier<Tenant> tenant) {
     this.subscriptions = subscriptions;
     this.owner = owner;
+    this.tenant = tenant;
+    holding = subscriptions.newHolding(owner);
   }
 
   /** Subscribes for a request batch. Returns false if that exceeds the node's limit. */
@@ -29,8 +37,8 @@ final class ConnectionWatches {
       return true;
     }
     wanted = new HashSet<>(watches);
-    watches.forEach(watch -> subscriptions.add(watch, owner));
-    return !subscriptions.isOverLimit();
+    watches.forEach(watch -> addWeight(subscriptions.add(watch, owner)));
+    return subscriptions.maybeMakeRoomFor(tenant.get());
   }
 
   void set(Watch watch) {
@@ -77,9 +85,14 @@ final class ConnectionWatches {
     return wasActive;
   }
 
+  private void addWeight(long change) {
+    weight += change;
+    holding.set(tenant.get(), weight);
+  }
+
   private void maybeUnsubscribe(Watch watch) {
     if (!active.contains(watch) && !wanted.contains(watch)) {
-      subscriptions.remove(watch, owner);
+      addWeight(subscriptions.remove(watch, owner));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
@@ -62,7 +63,8 @@ final class GatewayActor implements TreeCalls {
     nodeId = node.self().id();
     tree = new TreeClient(node.groups(), node.time());
     gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
-        events, NodeHealth.requestsOf(node), task -> context.getSelf().tell(new Deferred(task)));
+        events, NodeHealth.requestsOf(node), NodeHealth.throttlesOf(node).of(ClientPort.ZOOKEEPER),
+        task -> context.getSelf().tell(new Deferred(task)));
   }
 
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,

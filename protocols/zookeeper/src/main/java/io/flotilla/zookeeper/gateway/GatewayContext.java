@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.RequestListener;
@@ -19,6 +20,7 @@ final class GatewayContext {
   final RandomGenerator random;
   final GatewayEvents events;
   final RequestListener requests;
+  final Throttle throttle;
   final Subscriptions subscriptions;
   final Feed feed;
   final Renewals renewals;
@@ -30,10 +32,11 @@ final class GatewayContext {
 
   private final LongSupplier clock;
   private final FairBudget answers;
-  private final Executor soon;
+  /** Runs a task in the gateway's actor. Any thread may use it. */
+  final Executor soon;
 
   GatewayContext(GatewaySettings settings, TreeCalls tree, IntSupplier level, LongSupplier clock, InstantSource wallClock,
-      RandomGenerator random, GatewayEvents events, RequestListener requests, Executor soon) {
+      RandomGenerator random, GatewayEvents events, RequestListener requests, Throttle throttle, Executor soon) {
     this.settings = settings;
     this.tree = tree;
     this.level = level;
@@ -42,6 +45,7 @@ final class GatewayContext {
     this.random = random;
     this.events = events;
     this.requests = requests;
+    this.throttle = throttle;
     this.soon = soon;
     subscriptions = new Subscriptions(settings.watches());
     feed = new Feed(tree, subscriptions);

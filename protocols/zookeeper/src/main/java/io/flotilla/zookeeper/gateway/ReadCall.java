@@ -62,7 +62,7 @@ record ReadCall(GatewayContext gateway, Run run, Duration limit, HeldAnswers mem
     handler.accept(new TreeOutcome.Replied(new TreeReply.Answers(answers)));
   }
 
-  private static long sizeOf(List<Answer> answers) {
+  static long sizeOf(List<Answer> answers) {
     long bytes = 0;
     for (Answer answer : answers) {
       bytes += answer.sizeBytes();

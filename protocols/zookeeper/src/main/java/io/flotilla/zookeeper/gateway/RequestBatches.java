@@ -42,6 +42,7 @@ final class RequestBatches {
   private final ConnectionWatches watches;
   private final HeldAnswers memory;
   private final WriteCalls writes;
+  private final BatchThrottle throttle;
   /** Linked, so that an idle connection does not keep the capacity of its largest burst. */
   @SuppressWarnings("JdkObsolete")
   private final Deque<Notice> queued = new LinkedList<>();
@@ -60,9 +61,10 @@ final class RequestBatches {
     this.connection = connection;
     this.credentials = credentials;
     this.outbox = outbox;
-    watches = new ConnectionWatches(gateway.subscriptions, this);
+    watches = new ConnectionWatches(gateway.subscriptions, this, connection::tenant);
     memory = gateway.newHeldAnswers(credentials.user());
     writes = new WriteCalls(gateway, connection, requests, memory);
+    throttle = new BatchThrottle(gateway, connection, this::proceed);
     lastZxid = lastZxidSeen;
   }
 
@@ -102,7 +104,10 @@ final class RequestBatches {
   /** The end of a session waits for no wave, because other clients may wait for its locks. */
   private boolean mayStart(Waiting.Kind kind) {
     boolean isClientBehind = !connection.isClientGone() && outbox.unsentBytes() > ClientSocket.BUSY_BYTES;
-    return !isClientBehind && (!kind.isWrite() || (gateway.writeBatcher.admits(this) && reserveForMultis()));
+    if (isClientBehind || !throttle.admits(requests)) {
+      return false;
+    }
+    return !kind.isWrite() || (gateway.writeBatcher.admits(this) && reserveForMultis());
   }
 
   private boolean reserveForMultis() {
@@ -160,7 +165,7 @@ final class RequestBatches {
       close(CloseReason.TOO_MANY_WATCHES);
       return;
     }
-    run = Optional.of(new InProgress(kind, gateway.nanos() + connection.patience().toNanos(), List.of()));
+    run = Optional.of(new InProgress(kind, gateway.nanos() + throttle.onSent(next).toNanos(), List.of()));
     List<Run.Operation> operations = new ArrayList<>(next.size());
     for (Waiting request : next) {
       operations.add(request.operation());
@@ -177,6 +182,7 @@ final class RequestBatches {
     if (!connection.isOpen()) {
       return;
     }
+    throttle.onOutcome(run.orElseThrow().kind(), outcome);
     if (outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var answers))) {
       gateway.feed.noteAnswer(answers.getLast().zxid());
       onAnswers(answers);
@@ -276,6 +282,10 @@ final class RequestBatches {
     return queuedBytes + outbox.eventBytes();
   }
 
+  boolean isThrottled() {
+    return throttle.isWaiting();
+  }
+
   boolean isClosingSession() {
     return run.isPresent() && run.get().kind() == Waiting.Kind.CLOSE;
   }
@@ -296,6 +306,7 @@ final class RequestBatches {
     queued.clear();
     outbox.dropAll(reason);
     run = Optional.empty();
+    throttle.release();
     memory.close();
     gateway.feed.forget(this);
   }

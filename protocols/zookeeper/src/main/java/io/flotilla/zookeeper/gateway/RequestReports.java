@@ -21,6 +21,9 @@ final class RequestReports {
   private final GatewayContext gateway;
   private final ClientAddress address;
   private final Credentials credentials;
+  /** The connection's latest wait for admission, which also delayed the requests behind its batch. */
+  private long waitedNanos;
+  private long waitEndedNanos;
 
   RequestReports(GatewayContext gateway, ClientAddress address, Credentials credentials) {
     this.gateway = gateway;
@@ -30,6 +33,11 @@ final class RequestReports {
 
   void onHandshakeEnded(long requestBytes, long answerBytes, String status, long receivedNanos) {
     send(Kind.TIMED, "connect", "", requestBytes, answerBytes, status, gateway.nanos() - receivedNanos);
+  }
+
+  void onThrottled(long nanos) {
+    waitedNanos = nanos;
+    waitEndedNanos = gateway.nanos();
   }
 
   /** A ping waits on purpose, for the next renewal of the sessions. */
@@ -75,7 +83,8 @@ final class RequestReports {
   private void send(Kind kind, String operation, String path, long requestBytes, long answerBytes, String status,
       long durationNanos) {
     String user = credentials.user() instanceof User.Named(String name) ? name : "";
+    long throttledNanos = waitedNanos == 0 ? 0 : Math.clamp(durationNanos - (gateway.nanos() - waitEndedNanos), 0, waitedNanos);
     gateway.requests.onServed(new ServedRequest(ClientPort.ZOOKEEPER, kind, operation, path, user, address, requestBytes,
-        answerBytes, status, durationNanos));
+        answerBytes, status, durationNanos, throttledNanos));
   }
 }

@@ -1,6 +1,8 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.net.Quota;
+import io.flotilla.port.budget.Holdings;
+import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Watch;
@@ -22,6 +24,7 @@ final class Subscriptions {
   private static final int LAST_NARROW_CHAR = 0xFF;
 
   private final Quota quota;
+  private final Holdings holdings = new Holdings("flotilla.zookeeper.max-watches");
   private final Map<Watch, Set<RequestBatches>> subscribers = new LinkedHashMap<>();
   /** How many subscriptions are recursive, by the length of their paths. */
   private final Map<Integer, Integer> recursiveByLength = new HashMap<>();
@@ -33,29 +36,36 @@ final class Subscriptions {
     var _ = quota.holdUpTo(0); // After a restart of the node, the earlier watches are gone.
   }
 
-  void add(Watch watch, RequestBatches subscriber) {
-    if (subscribers.computeIfAbsent(watch, _ -> LinkedHashSet.newLinkedHashSet(1)).add(subscriber)) {
-      tally(watch, 1);
-    }
+  /** A client cannot be notified that one watch has ended, so a displaced subscriber loses its connection. */
+  Holdings.Holding newHolding(RequestBatches subscriber) {
+    return holdings.newHolding(() -> true, () -> subscriber.close(CloseReason.TOO_MANY_WATCHES));
   }
 
-  void remove(Watch watch, RequestBatches subscriber) {
+  /** Returns the change of the weight, as {@link #remove} does. */
+  long add(Watch watch, RequestBatches subscriber) {
+    return subscribers.computeIfAbsent(watch, _ -> LinkedHashSet.newLinkedHashSet(1)).add(subscriber) ? tally(watch, 1) : 0;
+  }
+
+  long remove(Watch watch, RequestBatches subscriber) {
     Set<RequestBatches> present = subscribers.get(watch);
     if (present != null && present.remove(subscriber)) {
-      tally(watch, -1);
       subscribers.remove(watch, Set.of());
+      return tally(watch, -1);
     }
+    return 0;
   }
 
-  private void tally(Watch watch, int change) {
+  private long tally(Watch watch, int change) {
     int length = watch.path().length();
     count += change;
-    weight += change * (1L + heapBytesOf(watch.path()) / PATH_BYTES_PER_WATCH);
+    long addedWeight = change * (1L + heapBytesOf(watch.path()) / PATH_BYTES_PER_WATCH);
+    weight += addedWeight;
     var _ = quota.holdUpTo(weight);
     if (watch.kind() == Watch.Kind.RECURSIVE) {
       recursiveByLength.merge(length, change, Integer::sum);
       recursiveByLength.remove(length, 0);
     }
+    return addedWeight;
   }
 
   private static long heapBytesOf(String path) {
@@ -90,8 +100,14 @@ final class Subscriptions {
     return count == 0;
   }
 
-  boolean isOverLimit() {
-    return !quota.tryHold(weight);
+  /** Whether the watches that a user has just added fit the limit, if necessary in the places of a larger holder. */
+  boolean maybeMakeRoomFor(Tenant tenant) {
+    while (!quota.tryHold(weight)) {
+      if (!holdings.maybeDisplaceFor(tenant, 0)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   int count() {

@@ -4,9 +4,11 @@ import io.flotilla.cluster.Background;
 import io.flotilla.port.ClientFailures;
 import io.flotilla.port.Link;
 import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.Holdings;
 import io.flotilla.port.budget.Share;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -46,6 +48,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private final Account account;
   private final Share room;
   private final Inbox inbox;
+  private final Holdings.Holding place;
+  private final ClientAddress address;
   private final SaslExchange sasl;
   private final AtomicLong unsentBytes = new AtomicLong();
   private volatile boolean isPaused;
@@ -68,11 +72,14 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     account = sockets.room().newAccount(gateway.userOf(List.of()));
     room = account.newShare(() -> onPortThread(this::onStalled));
     inbox = new Inbox(room, sockets.readSizes(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
+    place = sockets.holdings().newHolding(() -> unansweredFrames() == 0, () -> abort(CloseReason.TOO_MANY_CONNECTIONS));
+    address = ClientAddress.of(link.peer());
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
     if (sockets.maybeAdd(this)) {
+      place.set(Tenant.STRANGERS, 1);
       abortAfter(HANDSHAKE_LIMIT);
     } else {
       sockets.addSpare(this);
@@ -100,8 +107,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     updateAwaitsClient();
     if (!frames.isEmpty()) {
       if (identities.isEmpty()) {
-        if (sockets.isSpare(this)) {
-          abort(CloseReason.TOO_MANY_CONNECTIONS);
+        claimPlaceFor(gateway.userOf(Peers.identitiesOf(link)));
+        if (closeReason.isPresent()) {
           return;
         }
         onHandshake();
@@ -124,6 +131,19 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
         answer.get().thenAccept(text -> onPortThread(() -> sendLast(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))));
   }
 
+  /** SASL follows the handshake. So a stranger stays on a spare connection while its login could gain it a place. */
+  private void claimPlaceFor(User user) {
+    if (closeReason.isPresent()) {
+      return;
+    }
+    Tenant tenant = User.tenantOf(user, address.host());
+    if (!sockets.isSpare(this) || sockets.maybePromote(this, tenant)) {
+      place.set(tenant, 1);
+    } else if (!(user instanceof User.Stranger) || !sockets.holdings().hasPartForNewUser()) {
+      abort(CloseReason.TOO_MANY_CONNECTIONS);
+    }
+  }
+
   private void onHandshake() {
     link.cancelDeadline();
     identities = Peers.identitiesOf(link);
@@ -140,7 +160,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   @Override
   public ClientAddress address() {
-    return ClientAddress.of(link.peer());
+    return address;
   }
 
   @Override
@@ -153,6 +173,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     SaslStep step = sasl.next(token);
     if (step instanceof SaslStep.Authenticated(_, var name)) {
       account.logIn(new User.Named(name));
+      onPortThread(() -> claimPlaceFor(new User.Named(name)));
     }
     return step;
   }
@@ -292,6 +313,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   }
 
   private void leavePort() {
+    place.release();
     sockets.onClosed(this, closeReason.orElseThrow());
     LOG.debug("The connection from {} is closed: {}", channel.remoteAddress(), closeReason.orElseThrow());
   }

@@ -3,6 +3,8 @@ package io.flotilla.zookeeper.socket;
 import io.flotilla.port.PacedTasks;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.budget.FairBudget;
+import io.flotilla.port.budget.Holdings;
+import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -27,8 +29,9 @@ final class OpenSockets {
   private final PacedTasks tasks = new PacedTasks();
   private final FairBudget room;
   private final ReadSizes readSizes;
+  private final Holdings holdings = new Holdings("flotilla.zookeeper.max-connections");
   private final Set<NettySocket> open = new HashSet<>();
-  /** The connections beyond the limit, oldest first. They may only send a four-letter word. */
+  /** The connections beyond the limit, oldest first. They may send a four-letter word, or log in and displace another. */
   private final SequencedSet<NettySocket> spare = new LinkedHashSet<>();
   /** The connections with unsent bytes. The first one has waited longest for its client. */
   private final SequencedSet<NettySocket> sending = new LinkedHashSet<>();
@@ -70,6 +73,20 @@ final class OpenSockets {
       spare.removeFirst().abort(CloseReason.TOO_MANY_CONNECTIONS);
     }
     spare.add(socket);
+  }
+
+  Holdings holdings() {
+    return holdings;
+  }
+
+  /** Gives a spare connection a place that has become free, or that of a user with more than a fair part. */
+  boolean maybePromote(NettySocket socket, Tenant tenant) {
+    boolean hasPlace = maybeAdd(socket) || holdings.maybeDisplaceFor(tenant, 1);
+    if (hasPlace) {
+      spare.remove(socket);
+      open.add(socket);
+    }
+    return hasPlace;
   }
 
   boolean isSpare(NettySocket socket) {

@@ -3,8 +3,10 @@ package io.flotilla.zookeeper.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.codec.Level;
 import io.flotilla.net.Quota;
+import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.tree.TreeCommand;
@@ -55,7 +57,8 @@ class HeldFramesTest implements TreeCalls {
   private Consumer<TreeCommand> afterRefusal = _ -> {};
   private final GatewayContext gateway = new GatewayContext(
       new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, new Quota.Fixed(100), List.of(), false, false, false),
-      this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, served::add, tasks::add);
+      this, () -> Level.HIGHEST, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, served::add,
+      new Throttle(false, RaftClock.system(), tasks::add, (_, _, _) -> {}), tasks::add);
 
   @Test
   void largeAnswersWaitForRoomWhileSmallOnesPass() {

@@ -30,7 +30,10 @@ public final class EtcdScenarios {
         new Scenario("ET19", "HashOfOwnReplica", world -> new HashScenario(world).play()),
         new Scenario("ET20", "RoundTripsOfEtcd", world -> new RoundTripScenario(world).play()),
         new Scenario("ET21", "ClientsOfALaggingNode", WatchScenarios::laggingNode),
-        new Scenario("ET22", "SerializableReadsSeeOwnWrites", OwnWritesScenario::play));
+        new Scenario("ET22", "SerializableReadsSeeOwnWrites", OwnWritesScenario::play),
+        new Scenario("ET23", "QuietUserBesideAFlood", world -> new AdmissionScenarios(world).quietUserBesideAFlood()),
+        new Scenario("ET24", "FloodWithoutAMajority", world -> new AdmissionScenarios(world).floodWithoutAMajority()),
+        new Scenario("ET25", "FloodAtAPausedNode", world -> new AdmissionScenarios(world).floodAtAPausedNode()));
   }
 
   public static Scenario swarm() {

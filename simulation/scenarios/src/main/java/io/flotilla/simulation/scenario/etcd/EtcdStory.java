@@ -4,7 +4,9 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.etcd.EtcdService;
 import io.flotilla.etcd.gateway.Access;
 import io.flotilla.etcd.gateway.EtcdGroup;
@@ -24,6 +26,7 @@ import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import io.flotilla.traffic.ClientPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +64,7 @@ final class EtcdStory {
   private final GatewaySettings settings;
   private final ObservedStore.Replicas replicas = new ObservedStore.Replicas();
   private final Map<String, Gateway> gateways = new HashMap<>();
+  private final Map<String, Throttle> throttles = new HashMap<>();
   private final Map<String, Long> leaderlessNanos = new HashMap<>();
 
   EtcdStory(World world) {
@@ -111,6 +115,7 @@ final class EtcdStory {
     GatewayWatch watch = new GatewayWatch(world, () -> leaderlessNanos.put(context.self().id(), world.nowNanos()));
     Gateway gateway = new Gateway(context, settings, access, watch, SPOOL);
     gateways.put(context.self().id(), gateway);
+    throttles.put(context.self().id(), NodeHealth.throttlesOf(context).of(ClientPort.ETCD));
     EtcdService service = EtcdService.withGateway(context, gateway, "http://" + context.self().id(), limits);
     return new Service() {
       @Override
@@ -147,6 +152,10 @@ final class EtcdStory {
   Node follower() {
     Node leader = leader();
     return nodes().stream().filter(node -> node != leader && node.isUp()).findFirst().orElseThrow();
+  }
+
+  Throttle throttle(Node node) {
+    return throttles.get(node.id());
   }
 
   Gateway gateway(Node node) {

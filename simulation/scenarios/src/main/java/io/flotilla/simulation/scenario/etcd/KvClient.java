@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.etcd;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.Done;
@@ -132,7 +133,11 @@ final class KvClient {
   }
 
   CompletableFuture<Answer<PutResponse>> put(Node node, PutRequest put) {
-    return story.call(node, Method.PUT, put, PutResponse.class).whenComplete((answer, _) -> {
+    return put(node, Metadata.NONE, put);
+  }
+
+  CompletableFuture<Answer<PutResponse>> put(Node node, Metadata metadata, PutRequest put) {
+    return story.call(node, Method.PUT, metadata, put, PutResponse.class).whenComplete((answer, _) -> {
       answer.response().ifPresent(response -> checkPut(put, response));
       answer.error().filter(error -> error.code() != Code.UNAVAILABLE).ifPresent(_ -> refused.add(Kv.text(put.value())));
     });

@@ -13,6 +13,7 @@ import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.User;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import io.flotilla.traffic.Tenant;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,7 +40,7 @@ final class SimulatedCall<R> implements Sink {
     this.world = node.world();
     this.type = type;
     this.onResponse = onResponse;
-    exchange = gateway.open(method, metadata, gateway.newAccount(User.UNCHECKED), this);
+    exchange = gateway.open(method, metadata, Tenant.of("", metadata.address()), gateway.newAccount(User.UNCHECKED), this);
     if (node.isUp()) {
       node.onCrash(() -> end(Optional.of(EtcdError.STOPPED)));
     } else {

@@ -54,7 +54,9 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK35", "TreeRoundTrips", world -> new RoundTripScenario(world, USUAL).play()),
         new Scenario("ZK36", "TreeRoundTripsWithLocalReads", world -> new RoundTripScenario(world, LOCAL_READS).play()),
         new Scenario("ZK37", "ManyMixedBatchesRepeated", world -> new MixedBatchScenarios(world).manyRepeated()),
-        new Scenario("ZK38", "OnlyWatchIsSetAgain", RoundTripScenario::onlyWatchIsSetAgain));
+        new Scenario("ZK38", "OnlyWatchIsSetAgain", RoundTripScenario::onlyWatchIsSetAgain),
+        new Scenario("ZK39", "ThrottledSession", world -> new ThrottledSessions(world).waitAndContinue()),
+        new Scenario("ZK40", "SessionThrottledTooLong", world -> new ThrottledSessions(world).waitTooLong()));
   }
 
   public static Scenario swarm() {

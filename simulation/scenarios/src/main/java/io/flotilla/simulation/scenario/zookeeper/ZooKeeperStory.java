@@ -3,14 +3,17 @@ package io.flotilla.simulation.scenario.zookeeper;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.net.Quota;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.zookeeper.ZooKeeperService;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -82,6 +85,7 @@ final class ZooKeeperStory {
   final TreeLaws laws;
   private final ObservedTree.Replicas replicas = new ObservedTree.Replicas();
   private final Map<String, Gateway> gateways = new HashMap<>();
+  private final Map<String, Throttle> throttles = new HashMap<>();
   private final List<SimulatedClient> clients = new ArrayList<>();
   private int lastValue;
   /** Far below the real limit, so that short pipelines pause the reading too. */
@@ -117,6 +121,7 @@ final class ZooKeeperStory {
     ZooKeeperService service = ZooKeeperService.start(context, setup.gateway(), () -> Instant.ofEpochMilli(node.clock().millis()),
         new BugWatch(world), setup.limits());
     gateways.put(node.id(), service.gateway().orElseThrow());
+    throttles.put(node.id(), NodeHealth.throttlesOf(context).of(ClientPort.ZOOKEEPER));
     return new Service() {
       @Override
       public Map<String, MachineFactory> kinds() {
@@ -156,6 +161,10 @@ final class ZooKeeperStory {
     Node node = world.node("n4");
     node.start();
     return node;
+  }
+
+  Throttle throttle(Node node) {
+    return throttles.get(node.id());
   }
 
   /** How many snapshots the replicas have loaded. */

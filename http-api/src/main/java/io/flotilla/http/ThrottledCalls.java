@@ -1,0 +1,92 @@
+package io.flotilla.http;
+
+import io.flotilla.cluster.throttle.Demand;
+import io.flotilla.cluster.throttle.Demand.Kind;
+import io.flotilla.cluster.throttle.Throttle;
+import io.flotilla.cluster.throttle.Ticket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Lets the reads and writes of data wait for their user's turn. Thread-safe. */
+public final class ThrottledCalls {
+  private static final Problem REFUSED =
+      Problem.unavailable("overloaded: this user has too many requests in progress, and is throttled", 1);
+  private static final Problem LATE_WRITE = Problem.outcomeUnknown("the request was throttled, and has then timed out");
+  /** A shorter wait is not worth a timer. */
+  private static final long NOTABLE_WAIT_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final Throttle throttle;
+  private final Duration timeout;
+
+  ThrottledCalls(Throttle throttle, Duration timeout) {
+    this.throttle = throttle;
+    this.timeout = timeout;
+  }
+
+  public Route.Handler reading(Route.Handler handler) {
+    return call -> respond(call, Kind.READ, 0, () -> handler.handle(call));
+  }
+
+  public Route.Handler scanning(Route.Handler handler) {
+    return call -> respond(call, Kind.SCAN, 0, () -> handler.handle(call));
+  }
+
+  /** For a write without a body. */
+  public Route.Handler writing(long bytes, Route.Handler handler) {
+    return call -> write(call, bytes, () -> handler.handle(call));
+  }
+
+  /** Call this once the body has arrived. Otherwise a slow client would hold a part of the window. */
+  public CompletionStage<Response> write(Call call, long bytes, Supplier<CompletionStage<Response>> work) {
+    return respond(call, Kind.ofWrite(bytes), bytes, work);
+  }
+
+  public CompletionStage<Response> respond(Call call, Kind kind, long bytes, Supplier<CompletionStage<Response>> work) {
+    return run(call, kind, bytes, work, (ticket, response) -> {
+      if (!kind.isWrite()) {
+        ticket.onRead(response.bytes().length);
+      } else if (response.status() < Problem.Kind.BAD_REQUEST.status) {
+        ticket.onWritten();
+      }
+    });
+  }
+
+  /**
+   * Runs the work in its turn. The result fails with a {@link RefusedException} if that does not come in time.
+   *
+   * @param measure reports a success to its ticket
+   */
+  public <T> CompletionStage<T> run(Call call, Kind kind, long bytes, Supplier<CompletionStage<T>> work, BiConsumer<Ticket, T> measure) {
+    ClientConnection connection = call.request().connection();
+    Ticket ticket = throttle.enter(new Demand(connection.tenant(), kind, bytes, timeout, connection::awaitsResponse));
+    Function<Boolean, CompletionStage<T>> inTurn = isAdmitted -> {
+      call.request().report().onThrottled(ticket.waitedNanos());
+      if (!isAdmitted) {
+        throw REFUSED.refused();
+      }
+      return withinTimeLeft(ticket, kind.isWrite() ? LATE_WRITE : REFUSED, work.get());
+    };
+    return (ticket.isQueued() ? ticket.turn().thenComposeAsync(inTurn, connection.thread()) : ticket.turn().thenCompose(inTurn))
+        .whenComplete((result, failure) -> {
+          if (failure == null) {
+            measure.accept(ticket, result);
+          }
+          ticket.close();
+        });
+  }
+
+  /** The store's own timeout begins only after the wait. */
+  private static <T> CompletionStage<T> withinTimeLeft(Ticket ticket, Problem late, CompletionStage<T> result) {
+    if (ticket.waitedNanos() < NOTABLE_WAIT_NANOS) {
+      return result;
+    }
+    return result.toCompletableFuture().thenApply(Optional::of)
+        .completeOnTimeout(Optional.empty(), ticket.timeLeft().toNanos(), TimeUnit.NANOSECONDS)
+        .thenApply(inTime -> inTime.orElseThrow(late::refused));
+  }
+}
