@@ -1,5 +1,6 @@
 package io.flotilla.simulation.scenario.etcd;
 
+import static io.flotilla.simulation.law.LawBroken.require;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.etcd.gateway.Metadata;
@@ -200,9 +201,9 @@ final class KvClient {
     return story.call(node, Method.COMPACT, new CompactionRequest(revision, false), Done.class);
   }
 
-  /** Call this at the end of a run. */
+  /** Call this at the end of a run. It throws, because no later step would report a failed check. */
   void checkRefusedWrites() {
     refused.forEach(value ->
-        world.check(model.revisionOf(value).isEmpty(), TRUE_ERRORS, "%.12s was refused, but is written", value));
+        require(model.revisionOf(value).isEmpty(), TRUE_ERRORS, "%.12s was refused, but is written", value));
   }
 }
