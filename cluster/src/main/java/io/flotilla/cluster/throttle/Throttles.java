@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The throttles of a node's ports, and the record of who has waited at them. Thread-safe. */
+/** The throttles of a node's ports, and the record of the waits at them. Thread-safe. */
 public final class Throttles {
   /** S3's bytes do not pass through the log, and have a bound of their own. */
   public static final List<ClientPort> PORTS = List.of(ClientPort.REST, ClientPort.ETCD, ClientPort.ZOOKEEPER);

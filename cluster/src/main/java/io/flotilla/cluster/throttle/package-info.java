@@ -4,6 +4,6 @@
  *
  * <p>Start with {@link io.flotilla.cluster.throttle.Throttle}. A port describes each request as a {@code Demand}, and gets a
  * {@code Ticket}. Tickets queue in the {@code Flow} of their user, and {@code WriteWindow} decides how much may be in flight.
- * {@code Throttles} has those of a node's ports, and counts who has waited. Nothing here sends a message or blocks.
+ * {@code Throttles} has those of a node's ports, and counts the waits. Nothing here sends a message or blocks.
  */
 package io.flotilla.cluster.throttle;
