@@ -323,6 +323,11 @@ public final class World implements AutoCloseable {
       afterStep.removeFirst().run();
     }
     observer.afterStep();
+    throwIfFailed();
+  }
+
+  /** Throws the first failure. Call this at the end of a run too, because no step follows the last checks. */
+  public void throwIfFailed() {
     if (failure.isPresent()) {
       switch (failure.get()) {
         case Error error -> throw error;

@@ -46,6 +46,7 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
   private static Optional<Failure> failureOf(Scenario scenario, World world) {
     try {
       scenario.play().accept(world);
+      world.throwIfFailed();
       return Optional.empty();
     } catch (LawBroken broken) {
       return Optional.of(new Failure(broken.law(), broken, now(world)));
