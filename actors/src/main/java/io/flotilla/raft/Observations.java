@@ -14,9 +14,18 @@ import java.util.Set;
  * @param pulsedNanos by node, when a pulse last showed that its replica agrees with this one
  * @param pausedNanos when this process last resumed after a pause
  * @param alarmMillis the group's time at which the state machine wants its next command
+ * @param slowWriteNanos the latency of this replica's writes. 0 if they take less than a heartbeat interval
  */
 public record Observations(Health health, Set<PeerId> fullDisks, boolean hasPulses, Map<String, Long> pulsedNanos,
-    OptionalLong pausedNanos, OptionalLong alarmMillis) {
+    OptionalLong pausedNanos, OptionalLong alarmMillis, long slowWriteNanos) {
   static final Observations NONE =
-      new Observations(Health.PROMPT, Set.of(), false, Map.of(), OptionalLong.empty(), OptionalLong.empty());
+      new Observations(Health.PROMPT, Set.of(), false, Map.of(), OptionalLong.empty(), OptionalLong.empty(), 0);
+
+  /**
+   * How long a follower's answer waits for a disk like this one: for the write in progress, and then for its own.
+   * Otherwise slow disks would count as slow links, and each sync would carry only the smallest window.
+   */
+  public long diskDelayNanos() {
+    return 2 * slowWriteNanos;
+  }
 }

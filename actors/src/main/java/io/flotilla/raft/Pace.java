@@ -70,8 +70,8 @@ public record Pace(long bytesPerSecond, long shortestNanos, List<Flight> flights
     return new Pace(bytesPerSecond, shortestNanos, more);
   }
 
-  /** The follower has answered the messages up to this index. */
-  Pace answered(long index, long nowNanos, RaftSettings settings) {
+  /** The follower has answered the messages up to this index. Its disk explains {@code diskNanos} of the delay. */
+  Pace answered(long index, long nowNanos, long diskNanos, RaftSettings settings) {
     Flight newest = null;
     List<Flight> left = new ArrayList<>();
     for (Flight flight : flights) {
@@ -86,7 +86,7 @@ public record Pace(long bytesPerSecond, long shortestNanos, List<Flight> flights
     }
     long delayNanos = Math.max(1, nowNanos - newest.sentNanos);
     long shortest = shortestNanos < 0 ? delayNanos : Math.min(shortestNanos, delayNanos);
-    return new Pace(rateAfter(newest.queuedBytes, delayNanos, settings), shortest, left);
+    return new Pace(rateAfter(newest.queuedBytes, delayNanos - diskNanos, settings), shortest, left);
   }
 
   /**

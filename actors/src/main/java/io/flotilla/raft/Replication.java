@@ -206,7 +206,7 @@ final class Replication {
   }
 
   private static Step resend(RaftState state, PeerId peer, Progress before, long nowNanos) {
-    long overdueNanos = nowNanos - before.lastAdvancedNanos() - before.pace().extraNanos();
+    long overdueNanos = nowNanos - before.lastAdvancedNanos() - before.pace().extraNanos() - state.observed().diskDelayNanos();
     Pace pace = Stalls.explainsSilence(state, peer, before) ? before.pace().withoutFlights() : before.pace().timedOut();
     Progress progress = before.withPace(pace); // used only if something is sent again
     boolean silent = overdueNanos >= state.settings().electionTimeoutMin().toNanos();
@@ -252,7 +252,7 @@ final class Replication {
     if (known.isEmpty()) {
       return Step.to(state);
     }
-    Pace pace = known.get().pace().answered(accepted.matchIndex(), nowNanos, state.settings());
+    Pace pace = known.get().pace().answered(accepted.matchIndex(), nowNanos, state.observed().diskDelayNanos(), state.settings());
     Progress progress = outOfSnapshot(state.log(),
         known.get().withPace(pace).heard(accepted.round(), nowNanos).matched(accepted.matchIndex(), nowNanos));
     Progress trusted = LostLogs.afterAnswer(state, known.get(), progress);
@@ -319,7 +319,7 @@ final class Replication {
     boolean next = progress.mode() instanceof Progress.Mode.Snapshotting snapshot
         && snapshot.lastIncludedIndex() == accepted.lastIncludedIndex()
         && snapshot.nextOffset() != accepted.nextOffset();   // otherwise the answer is repeated, and that chunk is already sent
-    Progress paced = progress.withPace(progress.pace().answered(accepted.lastIncludedIndex(), nowNanos, state.settings()));
+    Progress paced = progress.withPace(progress.pace().answered(accepted.lastIncludedIndex(), nowNanos, 0, state.settings()));
     return next
         ? sendChunk(state, accepted.followerId(), paced, accepted.lastIncludedIndex(), accepted.nextOffset(), nowNanos)
         : Step.to(withFollower(state, accepted.followerId(), progress));

@@ -103,7 +103,7 @@ class LivenessTest {
   private static RaftState observing(RaftState state, Health health, Long pausedMillis, Long alarmMillis) {
     OptionalLong paused = pausedMillis == null ? OptionalLong.empty() : OptionalLong.of(nanosAt(pausedMillis));
     OptionalLong alarm = alarmMillis == null ? OptionalLong.empty() : OptionalLong.of(alarmMillis);
-    return step(state, new Input.Observed(new Observations(health, Set.of(), true, Map.of(), paused, alarm))).next();
+    return step(state, new Input.Observed(new Observations(health, Set.of(), true, Map.of(), paused, alarm, 0))).next();
   }
 
   private static Step stepAt(long millis, RaftState state, Input input) {

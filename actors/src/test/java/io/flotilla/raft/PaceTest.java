@@ -17,7 +17,7 @@ class PaceTest {
     Pace pace = first;
     for (int round = 1; round <= rounds; round++) {
       long bytes = pace.windowBytes(SETTINGS);
-      pace = pace.sent(round, bytes, 0).answered(round, roundTripMillis * MILLI + 1000 * MILLI * bytes / bytesPerSecond, SETTINGS);
+      pace = pace.sent(round, bytes, 0).answered(round, roundTripMillis * MILLI + 1000 * MILLI * bytes / bytesPerSecond, 0, SETTINGS);
     }
     return pace;
   }
@@ -39,7 +39,7 @@ class PaceTest {
 
     assertThat(sent.extraNanos()).isZero();
     assertThat(sent.timedOut()).isEqualTo(Pace.FIRST);
-    assertThat(sent.answered(1, 5_000 * MILLI, SETTINGS).bytesPerSecond()).isEqualTo(Pace.FIRST.bytesPerSecond());
+    assertThat(sent.answered(1, 5_000 * MILLI, 0, SETTINGS).bytesPerSecond()).isEqualTo(Pace.FIRST.bytesPerSecond());
   }
 
   @Test

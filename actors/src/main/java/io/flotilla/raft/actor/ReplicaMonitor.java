@@ -85,7 +85,12 @@ final class ReplicaMonitor {
 
   Observations observe(RaftState state) {
     return new Observations(healthOf(state), fullDisks, replica.pulses().isPresent(), new TreeMap<>(pulsedNanos),
-        replica.watchdog().pausedNanos(replica.clock().nanos()), alarmMillis);
+        replica.watchdog().pausedNanos(replica.clock().nanos()), alarmMillis, slowWriteNanos());
+  }
+
+  private long slowWriteNanos() {
+    long nanos = writeQueue.latencyNanos();
+    return nanos < replica.settings().raft().heartbeatInterval().toNanos() ? 0 : nanos;
   }
 
   /**

@@ -32,8 +32,12 @@ public final class WatchedPart {
       sinceNanos = clock.getAsLong();
     }
 
+    long ageNanos() {
+      return clock.getAsLong() - sinceNanos;
+    }
+
     boolean isHalfwayToStall() {
-      return clock.getAsLong() - sinceNanos > stallNanos / 2;
+      return ageNanos() > stallNanos / 2;
     }
 
     /** The operation has ended, with or without success. */

@@ -28,6 +28,8 @@ final class WriteQueue {
   private final WatchedPart disk;
   private Optional<WatchedPart.Operation> writing = Optional.empty();
   private long waitingBytes;
+  private long latestNanos;
+  private long latencyNanos;
 
   WriteQueue(ActorRef<? super RaftLog.Command> log, long maxBatchBytes, WatchedPart disk) {
     this.log = log;
@@ -48,6 +50,9 @@ final class WriteQueue {
 
   /** The batch in progress is durable. */
   void written() {
+    long tookNanos = writing.isPresent() ? writing.get().ageNanos() : 0;
+    latencyNanos = Math.min(latestNanos, tookNanos);
+    latestNanos = tookNanos;
     stopWatching();
     writing = Optional.empty();
     handOver();
@@ -61,6 +66,11 @@ final class WriteQueue {
   /** Whether the batch in progress has taken half of the stall timeout. */
   boolean isHalfwayToStall() {
     return writing.isPresent() && writing.get().isHalfwayToStall();
+  }
+
+  /** The time of the quicker of the last two batches, so that a single pause does not count. */
+  long latencyNanos() {
+    return latencyNanos;
   }
 
   /** The size of the entries behind the batch in progress. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * "If followers crash or run slowly, or if network packets are lost, the leader retries AppendEntries RPCs indefinitely [...] until all
  * followers eventually store all log entries" (§5.3). If a follower answers but does not advance, the leader sends the entries again. The leader
- * does this after the shortest election timeout. This law allows the longest one plus two heartbeats, and the time that a large message may take.
+ * does this after the shortest election timeout. This law allows the longest one plus two heartbeats, and the time that a large message or a slow disk may take.
  */
 public final class Retransmission implements Law {
   /**
@@ -95,7 +95,7 @@ public final class Retransmission implements Law {
       long moved = own.movedNanos.computeIfAbsent(follower, _ -> stepped.nowNanos());
       boolean heardSince = own.heardNanos.getOrDefault(follower, moved) > moved;
       Law.require(progress.matchIndex() >= after.log().lastIndex() || !heardSince
-          || stepped.nowNanos() - moved <= patience.toNanos() + progress.pace().extraNanos(),
+          || stepped.nowNanos() - moved <= patience.toNanos() + progress.pace().extraNanos() + after.observed().diskDelayNanos(),
           "Retransmission: %s has everything up to %d and answers, but %s has sent it nothing more for %d ms", follower, progress.matchIndex(),
           stepped.peer(), (stepped.nowNanos() - moved) / 1_000_000);
     });

@@ -4,12 +4,16 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Slowdown;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Elections while syncs take longer than an election timeout, as on a cloud disk that has used up its credits. */
@@ -31,7 +35,8 @@ public final class SlowSyncScenarios {
         of("SS3", "VoterWithHungDisk", 5, SlowSyncScenarios::voterWithHungDisk),
         of("SS4", "TransferWithSlowSyncs", 5, SlowSyncScenarios::transfers),
         of("SS5", "OnlyVoterWithSlowSyncs", 1, SlowSyncScenarios::onlyVoter),
-        of("SS6", "RivalsWithSlowSyncs", 7, SlowSyncScenarios::rivals));
+        of("SS6", "RivalsWithSlowSyncs", 7, SlowSyncScenarios::rivals),
+        of("SS7", "LargeCommandsWithSlowSyncs", 3, SlowSyncScenarios::largeCommands));
   }
 
   private static Scenario of(String id, String title, int voters, Consumer<SlowSyncScenarios> plot) {
@@ -117,6 +122,22 @@ public final class SlowSyncScenarios {
     }
     long terms = group.term(leader()) - term;
     require(terms <= kills + kills / 2, SlowProgress.LAW, "%d elections take %d terms", kills, terms);
+  }
+
+  /** The links are fast, so each sync should carry more commands than the one before. */
+  private void largeCommands() {
+    Delay fixed = Delay.micros(100, 100);   // keeps the messages in order, as TCP does
+    group.world().network().setConditions(new LinkConditions(fixed, fixed, 0, 0, 0, 0));
+    new SlowProgress(group, Duration.ZERO).expectCommand();
+    Duration limit = slowAll(450).delay().multipliedBy(25);
+    List<CompletableFuture<Reply>> replies = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      replies.add(group.client().submit(leader(), new byte[100_000]).toCompletableFuture());
+      group.advance(Duration.ofMillis(10));
+    }
+    group.advance(limit);
+    long applied = replies.stream().filter(reply -> reply.getNow(null) instanceof Reply.Applied).count();
+    require(applied == replies.size(), SlowProgress.LAW, "%d of %d large commands are applied within %s", applied, replies.size(), limit);
   }
 
   private SlowProgress slowAll(long syncMillis) {
