@@ -20,7 +20,7 @@ public record HttpContext(HttpSettings settings, FairBudget budget, Bodies bodie
     Duration timeout = SettingsReader.of(system.settings().config()).duration("flotilla.kv.request-timeout");
     FairBudget budget = new FairBudget(settings.maxRequestBytesInFlight(), CallMemory.SMALL_BYTES, clock);
     return new HttpContext(settings, budget, new Bodies(settings, system.executionContext()),
-        new Watchers(new Places(settings.connections())), load, system, new ThrottledCalls(throttle, timeout));
+        new Watchers(new Places(settings.connections())), load, system, new ThrottledCalls(throttle, timeout, system.executionContext()));
   }
 
   public LineAnswer lineAnswer(Call call, int lines) {

@@ -7,6 +7,7 @@ import io.flotilla.cluster.throttle.Ticket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -22,10 +23,13 @@ public final class ThrottledCalls {
 
   private final Throttle throttle;
   private final Duration timeout;
+  private final Executor workers;
 
-  ThrottledCalls(Throttle throttle, Duration timeout) {
+  /** A large write continues on {@code workers}. Otherwise its encoding would delay the other connections of its thread. */
+  ThrottledCalls(Throttle throttle, Duration timeout, Executor workers) {
     this.throttle = throttle;
     this.timeout = timeout;
+    this.workers = workers;
   }
 
   public Route.Handler reading(Route.Handler handler) {
@@ -71,7 +75,8 @@ public final class ThrottledCalls {
       }
       return withinTimeLeft(ticket, kind.isWrite() ? LATE_WRITE : REFUSED, work.get());
     };
-    return (ticket.isQueued() ? ticket.turn().thenComposeAsync(inTurn, connection.thread()) : ticket.turn().thenCompose(inTurn))
+    Executor thread = kind == Kind.LARGE_WRITE ? workers : connection.thread();
+    return (ticket.isQueued() ? ticket.turn().thenComposeAsync(inTurn, thread) : ticket.turn().thenCompose(inTurn))
         .whenComplete((result, failure) -> {
           if (failure == null) {
             measure.accept(ticket, result);

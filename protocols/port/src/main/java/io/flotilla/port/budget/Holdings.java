@@ -69,7 +69,7 @@ public final class Holdings {
     return new Holding(isIdle, onDisplaced);
   }
 
-  /** Whether a user that holds nothing could displace another. If not, the port need not find out who a client is. */
+  /** Whether a user that holds nothing could displace another. If not, the port need not identify a new client. */
   public synchronized boolean hasPartForNewUser() {
     return total > holders.size();
   }

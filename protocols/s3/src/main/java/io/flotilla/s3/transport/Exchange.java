@@ -73,7 +73,7 @@ public final class Exchange {
     return outbox.sentBytes() - earlierSentBytes;
   }
 
-  /** The client has proved who it is, so new connections no longer displace this one. False if the port has no place for it. */
+  /** The client has authenticated, so new connections no longer displace this one. False if the port has no place for it. */
   public boolean maybeTakePlace(String user) {
     return connection.maybeTakePlace(user);
   }
