@@ -9,7 +9,7 @@
  * <li>{@code io}: plans the input, reads it, and writes the output, in files or in the store;
  * <li>{@code sort} and {@code shuffle}: sort map output and bring it to the reduce tasks;
  * <li>{@code builtin}: the jobs that every cluster has;
- * <li>{@code engine}: runs tasks, in the node or in separate JVMs;
+ * <li>{@code engine}: runs tasks in separate JVMs;
  * <li>{@code actor}: the coordinator and the workers.
  * </ul>
  *
@@ -19,8 +19,8 @@
  * <li>Submission: {@code JobRoutes} (in http-api), {@code ClusterJobClient}, {@code MapReduceCoordinator}, {@code CoordinatorEpoch},
  * {@code Scheduler}. {@code JobsStateMachine} stores the job, and later its progress, in the group {@code meta};
  * <li>planning: {@code SlowEffects}, {@code FileJobPlanner}. Then the effect {@code PrepareOutput} creates the output location;
- * <li>start of a task: {@code Assignment}, {@code MapReduceWorker}, {@code NodeTaskRunner}, then {@code LocalTaskRunner} for built-in jobs, which
- * run in the node, or {@code JobChildren}, {@code Child} and, in the other JVM, {@code ChildMain} for users' jobs and {@code grep};
+ * <li>start of a task: {@code Assignment}, {@code MapReduceWorker}, {@code NodeTaskRunner}, {@code ChildAttempt}, {@code Child} and,
+ * in the other JVM, {@code ChildMain};
  * <li>map task: {@code TaskExecution}, {@code MapTask}, {@code MapOutputCollector};
  * <li>reduce task: {@code TaskExecution}, {@code ReduceTask}, {@code Shuffle}, then {@code FilePart} for files or {@code StoreOutput} for the store;
  * <li>end: {@code Reports}, {@code Scheduler}, {@code SlowEffects} with {@code CommitOutput}, {@code FileJobPlanner.commitOutput}, then {@code

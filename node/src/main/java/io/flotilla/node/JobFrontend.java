@@ -1,5 +1,6 @@
 package io.flotilla.node;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
@@ -13,9 +14,6 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.actor.CoordinatorListener;
 import io.flotilla.mapreduce.actor.JobService;
-import io.flotilla.mapreduce.builtin.Jobs;
-import io.flotilla.mapreduce.engine.LocalJobProbe;
-import io.flotilla.mapreduce.engine.LocalTaskRunner;
 import io.flotilla.mapreduce.engine.NodeTaskRunner;
 import io.flotilla.mapreduce.engine.TaskEnvironment;
 import io.flotilla.mapreduce.io.FileJobPlanner;
@@ -35,6 +33,7 @@ import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -106,9 +105,10 @@ final class JobFrontend implements ServiceFrontend {
     JobObjects objects = new NodeObjects(node.self().id(), files.get());
     Optional<RecordStore> store = Optional.of(new RecordStore(client, objects));
     NodeTaskRunner runner = runner(node.self().id(), client, store);
-    JobPlanner planner = new FileJobPlanner(settings, runner.probe(new LocalJobProbe(settings, store, Jobs::builtIn)), store,
+    JobPlanner planner = new FileJobPlanner(settings, runner, store,
         new ShardAdmin(node.groups(), node.planner(), node.clock()), objects);
-    JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node)), new JobMetrics(metrics));
+    long memoryBytes = memoryBytes();
+    JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node, memoryBytes)), new JobMetrics(metrics));
     return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies()).routes());
   }
 
@@ -117,14 +117,14 @@ final class JobFrontend implements ServiceFrontend {
         : WorkFolder.within(Path.of(settings.directory()), node, dataFolder);
     TaskEnvironment environment = new TaskEnvironment(settings, node, folder, store);
     try {
-      return new NodeTaskRunner(LocalTaskRunner.start(environment), client, environment, dataFolder.resolve(JAR_JOBS));
+      return new NodeTaskRunner(client, environment, dataFolder.resolve(JAR_JOBS));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }
   }
 
-  /** The number of task slots. Nodes on the same machine share its processors, and tasks share the node's heap. */
-  private int slots(NodeContext node) {
+  /** The number of task slots. Nodes on the same machine share its processors and its memory. */
+  private int slots(NodeContext node, long memoryBytes) {
     if (NodeHealth.watchdogOf(node).disk().health() == Health.STALLED) {
       return 0; // Each task would hang until its timeout.
     }
@@ -132,6 +132,11 @@ final class JobFrontend implements ServiceFrontend {
     long neighbours = node.directory().latest().addresses().entrySet().stream()
         .filter(other -> !PeerId.isWitness(other.getKey()) && other.getValue().startsWith(here)).count();
     Runtime machine = Runtime.getRuntime();
-    return settings.slots(machine.availableProcessors(), (int) Math.max(1, neighbours), machine.maxMemory());
+    return settings.slots(machine.availableProcessors(), memoryBytes, (int) Math.max(1, neighbours), machine.maxMemory());
+  }
+
+  /** In a container, this is its limit. */
+  private static long memoryBytes() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 }

@@ -9,15 +9,11 @@ import java.util.function.Consumer;
 
 /**
  * Connects an attempt's thread with the threads that watch it. The attempt calls {@link #beat} at every record. A beat costs one volatile read,
- * unless the attempt has to report its progress or to end.
+ * unless the attempt has to report its progress.
  */
 public final class AttemptControl {
-  private enum Signal {
-    NONE, REPORT, CANCEL
-  }
-
   private final Consumer<TaskProgress> progress;
-  private volatile Signal signal = Signal.NONE;
+  private volatile boolean isReportDue;
   private volatile Source source = new Source() {};
   private double fraction;
   /** When the last beat was noticed. */
@@ -47,8 +43,8 @@ public final class AttemptControl {
 
   /** Requests a progress report at the next beat. To be called every {@link #tickMillis}. */
   synchronized void requestProgress() {
-    if (signal == Signal.NONE) {
-      signal = Signal.REPORT;
+    if (!isReportDue) {
+      isReportDue = true;
       beatNanos = System.nanoTime();
     }
   }
@@ -63,15 +59,6 @@ public final class AttemptControl {
     return Math.clamp(timeout.toMillis() / 4, 1, 1_000);
   }
 
-  /** Ends the attempt at its next beat. If its thread may be waiting, the caller must also interrupt it. */
-  public synchronized void cancel() {
-    signal = Signal.CANCEL;
-  }
-
-  public boolean isCancelled() {
-    return signal == Signal.CANCEL;
-  }
-
   /** The record that is being processed. */
   public Optional<RecordPosition> position() {
     return source.position();
@@ -81,24 +68,15 @@ public final class AttemptControl {
     source = newSource;
   }
 
-  /**
-   * Shows that the attempt is advancing.
-   *
-   * @throws AttemptCancelledException if the attempt was cancelled
-   */
+  /** Shows that the attempt is advancing. */
   void beat() {
-    if (signal != Signal.NONE) {
-      onSignal();
+    if (isReportDue) {
+      report();
     }
   }
 
-  private void onSignal() {
-    synchronized (this) {
-      if (signal == Signal.CANCEL) {
-        throw new AttemptCancelledException();
-      }
-      signal = Signal.NONE;
-    }
+  private void report() {
+    isReportDue = false;
     fraction = Math.clamp(source.fraction(), fraction, 1);
     progress.accept(new TaskProgress(fraction, source.counters(), source.position()));
   }

@@ -6,18 +6,18 @@ import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
-import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.objects.TaskObjects;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
@@ -35,9 +35,7 @@ final class Child {
    * garbage collection.
    */
   private static final Duration FROZEN = Duration.ofSeconds(5);
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
-  /** A longer time would save restarts if several jobs share the slots, but an idle child needs memory. */
-  private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
+  static final Duration START_LIMIT = Duration.ofSeconds(30);
   private static final Duration EXIT_GRACE = Duration.ofSeconds(5);
   private static final int BUFFER_BYTES = 8 * 1024;
   /** The exit status of a process that a signal ended is this value plus the signal's number. */
@@ -53,7 +51,9 @@ final class Child {
   private final Phaser storeRequests = new Phaser(1);
   /** Why this node killed the child; null if it did not. */
   private final AtomicReference<String> killedBecause = new AtomicReference<>();
-  private volatile Activity activity = Activity.STARTING;
+  private Duration silenceLimit = START_LIMIT;
+  private volatile boolean isReady;
+  private volatile Optional<RecordPosition> exitPosition = Optional.empty();
   private volatile long heardNanos = System.nanoTime();
 
   private Child(Process process, KvClient store, TaskObjects objects, Executor threads) {
@@ -62,10 +62,6 @@ final class Child {
     this.objects = objects;
     this.threads = threads;
     this.in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
-  }
-
-  private enum Activity {
-    STARTING, IDLE, BUSY
   }
 
   /** The child ended before it answered. The message gives the cause. */
@@ -77,40 +73,36 @@ final class Child {
     }
   }
 
-  /**
-   * Starts a child. Its output goes to the log.
-   *
-   * @param threads may block: one copies the output, others send replies of the store
-   */
-  static Child launch(List<String> command, ChildMessage.Begin begin, Path folder, JobLog log, KvClient store, TaskObjects objects,
-      Executor threads) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    // Users' code must not get the passwords of the node's key stores.
-    builder.environment().keySet().removeIf(name -> name.matches("FLOTILLA_.*_TLS_.*PASSWORD"));
-    Process process = builder.start();
-    threads.execute(() -> copy(process.getErrorStream(), log));
-    Child child = new Child(process, store, objects, threads);
-    child.tell(begin);
+  /** Starts a child, and does not wait until it is ready. Its output goes to the log. */
+  static Child launch(ProcessBuilder command, JobLog log, ChildPool.Host host) throws IOException {
+    Process process = command.start();
+    Thread.ofPlatform().daemon().name("child-log").start(() -> copy(process.getErrorStream(), log));
+    Child child = new Child(process, host.store(), host.objects(), host.threads());
+    TaskEnvironment node = host.environment();
+    child.tell(new ChildMessage.Begin(node.settings().withoutTlsKey(), node.node(), node.folder().root().toAbsolutePath().toString()));
     return child;
   }
 
-  /** Blocks until the child is ready. */
-  void awaitReady() throws GoneException {
-    ChildMessage message = receive();
-    if (!(message instanceof ChildMessage.Ready)) {
-      throw unexpected(message);
+  /** Blocks until the child is ready for a request with this timeout. */
+  void awaitReady(Duration taskTimeout) throws GoneException, IOException {
+    if (!isReady) {
+      ChildMessage message = receive();
+      if (!(message instanceof ChildMessage.Ready)) {
+        throw unexpected(message);
+      }
+      ProcessGroup.guard(process);
+      isReady = true;
     }
-    activity = Activity.IDLE;
+    allowSilence(taskTimeout.plus(FROZEN));
   }
 
   /** Runs an attempt. Blocks until it ends. */
-  TaskOutcome run(TaskWork work, Consumer<TaskProgress> progress) throws GoneException {
-    send(new ChildMessage.Run(work));
+  TaskOutcome run(ChildMessage.Run request, Consumer<TaskProgress> progress) throws GoneException {
+    send(request);
     ChildMessage message = receive(progress);
     if (!(message instanceof ChildMessage.Ended(var outcome))) {
       throw unexpected(message);
     }
-    activity = Activity.IDLE;
     return outcome;
   }
 
@@ -138,16 +130,25 @@ final class Child {
     return process.isAlive();
   }
 
+  boolean isUsable() {
+    return killedBecause.get() == null && isAlive();
+  }
+
+  /** The record at which the code called {@link System#exit}. After any other end, no record is known to be the cause. */
+  Optional<RecordPosition> exitPosition() {
+    return exitPosition;
+  }
+
+  /** The limit counts from now, and again from each message of the child. */
+  synchronized void allowSilence(Duration limit) {
+    heardNanos = System.nanoTime();
+    silenceLimit = limit;
+  }
+
   /** Kills the child if it took too long to start, to report progress or to get new work. */
-  void endIfSilent(Duration taskTimeout) {
-    Duration silence = Duration.ofNanos(System.nanoTime() - heardNanos);
-    Duration limit = switch (activity) {
-      case STARTING -> START_LIMIT;
-      case IDLE -> IDLE_LIMIT;
-      case BUSY -> taskTimeout.plus(FROZEN);
-    };
-    if (silence.compareTo(limit) > 0) {
-      kill("was killed, because it was silent for %d s".formatted(limit.toSeconds()));
+  synchronized void endIfSilent() {
+    if (System.nanoTime() - heardNanos > silenceLimit.toNanos()) {
+      kill("was killed, because it was silent for %d s".formatted(silenceLimit.toSeconds()));
     }
   }
 
@@ -162,14 +163,14 @@ final class Child {
 
   /** Kills the child and all processes that it has started. */
   void kill(String because) {
-    killedBecause.compareAndSet(null, because);
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    if (killedBecause.compareAndSet(null, because)) {
+      List<ProcessHandle> others = process.descendants().toList(); // Some may have left the process group.
+      process.toHandle().destroyForcibly(); // Process would also close the pipes, and so wait for a write in progress.
+      others.forEach(ProcessHandle::destroyForcibly);
+    }
   }
 
   private void send(ChildMessage message) throws GoneException {
-    heardNanos = System.nanoTime(); // the child must answer from now on
-    activity = Activity.BUSY;
     try {
       write(message);
     } catch (IOException e) {
@@ -187,6 +188,7 @@ final class Child {
       while (true) {
         switch (read()) {
           case ChildMessage.Advanced(var advanced) -> progress.accept(advanced);
+          case ChildMessage.Exiting(var at) -> exitPosition = at;
           case ChildMessage.AskStore ask -> forward(ask);
           case ChildMessage.AskObjects(var call) -> tell(new ChildMessage.ObjectsSay(open.answer(call)));
           case ChildMessage answer -> {
@@ -221,8 +223,10 @@ final class Child {
     }
   }
 
-  private synchronized void write(ChildMessage message) throws IOException {
-    ChildMessage.write(process.getOutputStream(), message);
+  private void write(ChildMessage message) throws IOException {
+    synchronized (process.getOutputStream()) {
+      ChildMessage.write(process.getOutputStream(), message);
+    }
   }
 
   private GoneException unexpected(ChildMessage message) {
@@ -236,6 +240,9 @@ final class Child {
       ended = process.waitFor(ended ? EXIT_GRACE.toMillis() : 0, TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    }
+    if (ended && !isReady) {
+      kill("could not start, and ended with status " + process.exitValue());
     }
     String how = ended ? ending(process.exitValue())
         : "was killed, because it wrote to the file descriptor reserved for messages: " + cause.getMessage();

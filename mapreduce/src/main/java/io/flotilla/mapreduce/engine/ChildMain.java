@@ -5,7 +5,6 @@ import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.TaskOutcome;
-import io.flotilla.mapreduce.job.TaskProgress;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -25,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The main class of a child: a JVM that runs the code of one job. The node sends requests on standard input, and the child answers on
+ * The main class of a child: a JVM that runs one user's job, or built-in jobs. The node sends requests on standard input, and the child answers on
  * standard output. The job's code cannot use either. What it prints goes to standard error, and from there to the job's log. The child exits
  * when its standard input ends, because then the node is gone.
  */
@@ -53,7 +52,7 @@ public final class ChildMain {
     this.probe = new LocalJobProbe(environment.settings(), environment.store(), loader);
   }
 
-  /** Started only by {@link JobChildren}. */
+  /** Started only by a {@link ChildPool}. */
   public static void main(String[] args) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)));
     OutputStream out = new FileOutputStream(FileDescriptor.out);
@@ -78,9 +77,10 @@ public final class ChildMain {
         }
       }
     } catch (EOFException _) {
-      leave();
-    } catch (IOException e) {
+      // The node is gone.
+    } catch (IOException | OutOfMemoryError e) {
       System.err.println("cannot read the node's message: " + e);
+    } finally {
       leave();
     }
   }
@@ -92,7 +92,11 @@ public final class ChildMain {
 
   /** Exits at once, without running shutdown hooks or waiting for the job's code. */
   private static void leave() {
-    Runtime.getRuntime().halt(0);
+    try {
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    } finally {
+      Runtime.getRuntime().halt(0);
+    }
   }
 
   private synchronized void send(ChildMessage message) {
@@ -158,7 +162,7 @@ public final class ChildMain {
 
     private void tellPosition() {
       if (message instanceof ChildMessage.Run) {
-        send(new ChildMessage.Advanced(new TaskProgress(0, TaskProgress.NONE.counters(), control.position())));
+        send(new ChildMessage.Exiting(control.position()));
       }
     }
 

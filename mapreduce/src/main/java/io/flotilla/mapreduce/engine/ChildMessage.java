@@ -9,14 +9,17 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.job.Texts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Messages between a node and its children, over the child's standard input and output. A message consists of a mark, a length, a kind and a
@@ -44,6 +47,10 @@ sealed interface ChildMessage {
   /** Child: progress of the attempt. */
   record Advanced(TaskProgress progress) implements ChildMessage {}
 
+  /** Child: the job's code is ending the JVM at this record. */
+  @Since(6)
+  record Exiting(Optional<RecordPosition> at) implements ChildMessage {}
+
   /** Child: the attempt has ended. */
   record Ended(TaskOutcome outcome) implements ChildMessage {}
 
@@ -66,7 +73,11 @@ sealed interface ChildMessage {
   }
 
   /** Child: the job's class or a parameter is wrong. */
-  record Refused(JobRefusedException.Reason reason, String message) implements ChildMessage {}
+  record Refused(JobRefusedException.Reason reason, String message) implements ChildMessage {
+    public Refused {
+      message = Texts.reason(message);
+    }
+  }
 
   /** Child: send this request to the store. Answered by {@link StoreSays} with the same number. The child continues in the meantime. */
   record AskStore(long number, KvRequest request) implements ChildMessage {}

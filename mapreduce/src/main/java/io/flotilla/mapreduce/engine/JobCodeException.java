@@ -17,7 +17,6 @@ final class JobCodeException extends Exception {
   static JobCodeException of(Throwable thrown, Optional<RecordPosition> position) throws IOException {
     return switch (thrown) {
       case OutputException e -> throw e.getCause();
-      case AttemptCancelledException e -> throw e;
       case UncheckedIOException e when e.getCause() instanceof CorruptSegmentException corrupt -> throw corrupt;
       default -> new JobCodeException(thrown, position);
     };

@@ -49,7 +49,7 @@ public final class TaskExecution {
         case TaskWork.Reducing reduce -> new ReduceTask<>(environment, job, reduce, control).run();
       };
     } catch (Throwable e) {   // the job's code may throw anything, even a stack overflow
-      return control.isCancelled() ? new TaskOutcome.Cancelled() : outcomeOf(e, control);
+      return outcomeOf(e, control);
     }
   }
 

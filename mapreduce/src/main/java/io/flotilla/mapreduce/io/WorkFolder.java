@@ -9,14 +9,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The folder for the files of one node's tasks. It has a subfolder for each job, and in it one for each attempt. */
 public record WorkFolder(Path root) {
-  private static final Logger LOG = LoggerFactory.getLogger(WorkFolder.class);
   private static final Pattern JOB_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
   private static final Pattern OWN_JOB = Pattern.compile("job-\\d+");
   private static final Pattern OWN_ATTEMPT = Pattern.compile("[mr]-\\d{5,}-\\d+");
@@ -52,7 +51,8 @@ public record WorkFolder(Path root) {
     try {
       Folders.remove(folder);
     } catch (IOException e) {
-      LOG.warn("Cannot remove {}, will try again when {}", folder, later, e);
+      // With a logger in a field, SLF4J would complain in the log of each job that has no binding.
+      LoggerFactory.getLogger(WorkFolder.class).warn("Cannot remove {}, will try again when {}", folder, later, e);
     }
   }
 
@@ -81,7 +81,7 @@ public record WorkFolder(Path root) {
   private Path attemptFolder(AttemptId attempt) {
     TaskId task = attempt.task();
     String phase = task.phase() == TaskId.Phase.MAP ? "m" : "r";
-    return jobFolder(task.jobId()).resolve("%s-%05d-%d".formatted(phase, task.number(), attempt.attempt()));
+    return jobFolder(task.jobId()).resolve(String.format(Locale.ROOT, "%s-%05d-%d",phase, task.number(), attempt.attempt()));
   }
 
   /** Checks the id, because it may come from the network and could otherwise lead to another folder. */

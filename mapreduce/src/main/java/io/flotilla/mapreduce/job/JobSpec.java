@@ -42,9 +42,9 @@ public record JobSpec(String job, List<String> input, String output, int reducer
     return !inputOrOutput.startsWith(STORE) && !inputOrOutput.startsWith(TABLE) && !inputOrOutput.startsWith(OBJECTS);
   }
 
-  /** Whether the job runs in separate JVMs. A regular expression can run for years, and only the end of its JVM stops every one of them. */
-  public boolean needsChild() {
-    return jar.isPresent() || job.equals("grep");
+  /** Whether the job brings its own code, which can read all files of a node. */
+  public boolean runsUserCode() {
+    return jar.isPresent();
   }
 
   /** Approximate size in memory and in the log. */

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param shuffleHost address at which other nodes fetch this node's map output
  * @param shuffleBindHost address on which this node listens for them
  * @param shufflePort 0: any free port
- * @param childHeapBytes maximum heap of each JVM that runs a user's job
+ * @param childHeapBytes maximum heap of each JVM that runs tasks
  */
 public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defaultReducers, int maxRecordBytes,
     OversizedRecords oversizedRecords, int sortBufferBytes, int mergeFactor, Duration taskTimeout, String directory,
@@ -28,6 +28,8 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   private static final int CHUNK_BYTES = 128 * 1024;
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
+  /** What a child needs besides its heap. */
+  private static final long JVM_BYTES = 128 * MIB;
 
   /** What to do with a record over the size limit. */
   public enum OversizedRecords {
@@ -113,11 +115,18 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
    * Returns the number of slots of this node.
    *
    * @param processors of the machine. All nodes on the machine share them
-   * @param heapBytes of this node. The buffers of its tasks may use half of it
+   * @param memoryBytes of the machine or the container
+   * @param heapBytes of this node. Half as much again is set aside for its buffers and its database
    */
-  public int slots(int processors, int nodesOnMachine, long heapBytes) {
-    int byProcessors = (processors + nodesOnMachine - 1) / nodesOnMachine;
-    return fixedSlots.orElseGet(() -> (int) Math.max(1, Math.min(byProcessors, heapBytes / 2 / sortBufferBytes)));
+  public int slots(int processors, long memoryBytes, int nodesOnMachine, long heapBytes) {
+    int byProcessors = Math.ceilDiv(processors, nodesOnMachine);
+    long byMemory = (memoryBytes / nodesOnMachine - heapBytes / 2 * 3) / (builtInHeapBytes() + JVM_BYTES);
+    return fixedSlots.orElse(Math.clamp(byMemory, 1, byProcessors));
+  }
+
+  /** The heap for jobs without a jar. It always holds a growing sort buffer, and the dictionary of an xz file. */
+  public long builtInHeapBytes() {
+    return Math.max(childHeapBytes, 4L * sortBufferBytes + 96 * MIB);
   }
 
   private static IllegalArgumentException tooLarge(String key, String value, String limitKey, String limit) {

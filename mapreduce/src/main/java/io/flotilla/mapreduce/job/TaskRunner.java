@@ -4,7 +4,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Runs tasks on one node. Built-in jobs run in the node's JVM. User jobs run in separate JVMs, so that their code cannot harm the node.
+ * Runs tasks on one node. They run in separate JVMs, so that they cannot harm the node.
  * Thread-safe. The caller limits the number of concurrent attempts.
  */
 public interface TaskRunner extends AutoCloseable {

@@ -50,6 +50,7 @@ class ChildMessageTest {
     return Stream.of(
         new ChildMessage.Begin(TestSettings.with(), "n1", "/data"),
         new ChildMessage.Ready(),
+        new ChildMessage.Exiting(Optional.of(POSITION)),
         new ChildMessage.Run(new TaskWork.MapWork(MAP, SPEC, split, 3, List.of(), List.of(POSITION))),
         new ChildMessage.Run(new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7, "")), List.of())),
         new ChildMessage.Advanced(new TaskProgress(0.25, COUNTERS, Optional.of(POSITION))),

@@ -17,19 +17,24 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.shuffle.SegmentServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
 
-/** Runs the task runners of several nodes in one JVM. The coordinator is minimal: it runs each task once, and any failure ends the job. */
+/** Runs the tasks of several nodes in one JVM. The coordinator is minimal: it runs each task once, and any failure ends the job. */
 public final class LocalCluster implements AutoCloseable {
-  private final List<LocalTaskRunner> nodes = new ArrayList<>();
+  private record Node(WorkFolder folder, TaskExecution execution, SegmentServer server) {}
+
+  private final List<Node> nodes = new ArrayList<>();
   private final MemoryObjects objects = new MemoryObjects();
   private final JobPlanner planner;
   private final int slotsPerNode;
@@ -45,8 +50,10 @@ public final class LocalCluster implements AutoCloseable {
     Optional<RecordStore> store = Optional.of(new RecordStore(memory, objects));
     this.planner = new FileJobPlanner(settings, new LocalJobProbe(settings, store, loader), store, memory, objects);
     for (int node = 0; node < nodeCount; node++) {
-      nodes.add(LocalTaskRunner.start(new TaskEnvironment(settings, "n" + node, new WorkFolder(folder.resolve("n" + node)), store),
-          loader));
+      WorkFolder work = new WorkFolder(folder.resolve("n" + node));
+      work.clear();
+      nodes.add(new Node(work, new TaskExecution(new TaskEnvironment(settings, "n" + node, work, store), loader),
+          SegmentServer.start(work, "127.0.0.1", 0, Optional.empty())));
     }
   }
 
@@ -63,7 +70,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       return run(jobId, spec, plan);
     } finally {
-      nodes.forEach(node -> node.jobEnded(jobId));
+      nodes.forEach(node -> node.folder().removeJob(jobId));
       planner.abortOutput(jobId, spec);   // does not remove committed output
     }
   }
@@ -74,8 +81,8 @@ public final class LocalCluster implements AutoCloseable {
     List<MapOutput> outputs = new ArrayList<>();
     for (int task = 0; task < maps.size(); task++) {
       int node = task % nodes.size();
-      outputs.add(new MapOutput(id(jobId, TaskId.Phase.MAP, task), "n" + node, "127.0.0.1", nodes.get(node).shufflePort(),
-          MapOutput.secretOf(jobId, nodes.get(node).shuffleSecret())));
+      outputs.add(new MapOutput(id(jobId, TaskId.Phase.MAP, task), "n" + node, "127.0.0.1", nodes.get(node).server().port(),
+          MapOutput.secretOf(jobId, nodes.get(node).server().secret())));
     }
     List<TaskOutcome> reduces = phase(plan.reducers(),
         task -> new TaskWork.ReduceWork(id(jobId, TaskId.Phase.REDUCE, task), spec, outputs, List.of()));
@@ -99,7 +106,7 @@ public final class LocalCluster implements AutoCloseable {
     for (int task = 0; task < tasks && failures.isEmpty(); task++) {
       Semaphore slot = slots.get(task % nodes.size());
       slot.acquire();
-      outcomes.add(nodes.get(task % nodes.size()).run(work.apply(task), _ -> {}).whenComplete((outcome, _) -> {
+      outcomes.add(start(nodes.get(task % nodes.size()), work.apply(task)).whenComplete((outcome, _) -> {
         if (!(outcome instanceof TaskOutcome.MapDone) && !(outcome instanceof TaskOutcome.ReduceDone)) {
           failures.add(outcome);
         }
@@ -111,6 +118,10 @@ public final class LocalCluster implements AutoCloseable {
       throw new JobFailed(failures.peek());
     }
     return ended;
+  }
+
+  private static CompletionStage<TaskOutcome> start(Node node, TaskWork work) {
+    return CompletableFuture.supplyAsync(() -> node.execution().run(work, new AttemptControl(_ -> {})), Thread.ofPlatform()::start);
   }
 
   private static List<TaskOutcome> concat(List<TaskOutcome> first, List<TaskOutcome> second) {
@@ -125,7 +136,13 @@ public final class LocalCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(LocalTaskRunner::close);
+    try {
+      for (Node node : nodes) {
+        node.server().close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static final class JobFailed extends RuntimeException {

@@ -21,14 +21,15 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskOutcome;
-import io.flotilla.mapreduce.job.TaskProgress;
-import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.mapreduce.job.TaskWork;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -90,7 +90,7 @@ class NodeTaskRunnerTest {
     TaskEnvironment environment =
         new TaskEnvironment(MapReduceSettings.from(config), "n1", new WorkFolder(folder.resolve("work")), Optional.empty());
     try {
-      return new NodeTaskRunner(new NoBuiltIns(), store, environment, folder.resolve("node"));
+      return new NodeTaskRunner(store, environment, folder.resolve("node"));
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -300,12 +300,12 @@ class NodeTaskRunnerTest {
       "io.flotilla.mapreduce.engine.Trouble, exit, System.exit(5)"})
   void anInvalidJobClassIsRefusedDuringPlanning(String job, String param, String reason) {
     JobSpec spec = spec(job, param == null ? Collections.emptySortedMap() : new TreeMap<>(Map.of(param, "")));
-    assertThatThrownBy(() -> runner.probe(null).traits(spec)).isInstanceOf(JobRefusedException.class).hasMessageContaining(reason);
+    assertThatThrownBy(() -> runner.traits(spec)).isInstanceOf(JobRefusedException.class).hasMessageContaining(reason);
   }
 
   @Test
   void theTraitsOfAJobAreReadInAChild() throws JobRefusedException {
-    JobProbe probe = runner.probe(null);
+    JobProbe probe = runner;
     assertThat(probe.traits(spec(Trouble.class.getName(), Collections.emptySortedMap()))).isEqualTo(new JobProbe.Traits(true, false));
   }
 
@@ -317,32 +317,62 @@ class NodeTaskRunnerTest {
     assertThat(failure.lasting()).isTrue();
   }
 
-  /** The runner under test must not run built-in jobs itself. */
-  private static final class NoBuiltIns implements TaskRunner {
-    @Override
-    public CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress) {
-      throw new AssertionError(work.toString());
-    }
+  private TaskWork wordCount(String jobId) {
+    return map(jobId, new JobSpec("wordcount", List.of("/in"), folder + "/out", 1, new TreeMap<>(), Optional.empty()), "a");
+  }
 
-    @Override
-    public void cancel(AttemptId id) {
-      throw new AssertionError(id.toString());
-    }
+  private static List<ProcessHandle> children() {
+    return ProcessHandle.current().children().filter(child -> child.info().command().orElse("").endsWith("java")).toList();
+  }
 
-    @Override
-    public void jobEnded(String jobId) {
-      Stream.of(jobId).forEach(id -> assertThat(id).isNotEmpty());
-    }
+  @Test
+  void builtInJobsShareAChildUntilAnotherJobNeedsItsMemory() {
+    assertThat(run(wordCount("job-1"))).isInstanceOf(TaskOutcome.MapDone.class);
+    List<ProcessHandle> first = children();
+    runner.jobEnded("job-1");
+    await("the map output is gone", () -> !Files.exists(folder.resolve("work/job-1")));
+    assertThat(run(wordCount("job-2"))).isInstanceOf(TaskOutcome.MapDone.class);
+    assertThat(children()).hasSize(1).isEqualTo(first);
 
-    @Override
-    public int shufflePort() {
-      return 0;
-    }
+    pid(run(map("job-3", "a")));
+    assertThat(first.getFirst().onExit()).succeedsWithin(Duration.ofSeconds(30)); // Its idle limit is later.
+  }
 
-    @Override
-    public void close() {
-      Thread.onSpinWait();
+  @Test
+  void filesFromAnEarlierRunAreRemovedAtTheStart() throws IOException {
+    runner.close();
+    Files.writeString(Files.createDirectories(folder.resolve("work/job-7/m-00000-1")).resolve("output"), "x");
+    runner = runner(LONG_TIMEOUT);
+    assertThat(folder.resolve("work")).isEmptyDirectory();
+  }
+
+  @Test
+  void anAttemptThatCannotEndStillGetsAnOutcome() {
+    runner.close();
+    SlowStore store = new SlowStore();
+    runner = runner(LONG_TIMEOUT, store);
+    TaskWork work = wordCount("job-1");
+    InputSplit keys = new InputSplit(List.of(new InputRange.KeyRange("a", "b")));
+    CompletionStage<TaskOutcome> outcome = runner.run(new TaskWork.MapWork(work.id(), work.spec(), keys, 1, List.of(), List.of()), _ -> { });
+    store.asked().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+
+    runner.look(System.nanoTime() + TimeUnit.HOURS.toNanos(2));
+    assertThat(failed(await(outcome)).reason()).contains("does not end");
+    store.reply().complete(new KvReply.NotFound());
+  }
+
+  @Test
+  void aJarKeepsItsOwnVersionOfSlf4j() throws IOException {
+    try (FileSystem entries = FileSystems.newFileSystem(jar)) {
+      Path classes = Path.of("target/old-slf4j");
+      try (Stream<Path> files = Files.walk(classes.resolve("org"))) {
+        for (Path file : files.toList()) {
+          Files.copy(file, entries.getPath(classes.relativize(file).toString()));
+        }
+      }
     }
+    pid(run(map("job-1", "log")));
+    await("the line is in the log", () -> contentOf(folder.resolve("node/logs/job-1.log")).contains("INFO job - logged by the job"));
   }
 
   /** The jobs in this test do not use the store. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.LoggerFactory;
 
 /** A user job. Each line of its input selects an action, such as an exception or an endless loop. */
 public final class Trouble implements Job<Long, String, String, Long, String, Long> {
@@ -59,6 +60,7 @@ public final class Trouble implements Job<Long, String, String, Long, String, Lo
           out.write(new byte[64]);
         }
       }
+      case "log" -> LoggerFactory.getLogger("job").info("logged by the job");
       case "read" -> System.in.readAllBytes();
       case "thread" -> new Thread(Trouble::loop, "for-ever").start();
       default -> { }

@@ -20,18 +20,18 @@ class MapReduceSettingsTest {
   @ParameterizedTest(name = "{1} nodes on a machine with {0} processors: {2} slots each")
   @CsvSource({"2, 3, 1", "2, 1, 2", "8, 3, 3", "1, 5, 1"})
   void theProcessorsOfAMachineAreDividedAmongItsNodes(int processors, int nodes, int slots) {
-    assertThat(TestSettings.with().slots(processors, nodes, Long.MAX_VALUE)).isEqualTo(slots);
+    assertThat(TestSettings.with().slots(processors, Long.MAX_VALUE, nodes, 1 << 29)).isEqualTo(slots);
   }
 
   @ParameterizedTest(name = "tasks with buffers of 64 MiB in a heap of {0} MiB: {1} at once")
-  @CsvSource({"512, 4", "1024, 8", "64, 1"})
-  void theBuffersOfAllSlotsFitIntoHalfOfTheHeap(long heapMiB, int slots) {
-    assertThat(TestSettings.with().slots(64, 3, heapMiB << 20)).isEqualTo(slots);
+  @CsvSource({"512, 1, 512, 1", "2048, 1, 1024, 1", "4096, 1, 512, 6", "8192, 3, 512, 3", "65536, 3, 512, 22"})
+  void eachSlotNeedsTheMemoryOfAChild(long memoryMiB, int nodes, long heapMiB, int slots) {
+    assertThat(TestSettings.with().slots(64, memoryMiB << 20, nodes, heapMiB << 20)).isEqualTo(slots);
   }
 
   @Test
   void aConfiguredNumberOfSlotsIsUsed() {
-    assertThat(TestSettings.with("slots = 5").slots(2, 3, 1)).isEqualTo(5);
+    assertThat(TestSettings.with("slots = 5").slots(2, 1, 3, 1)).isEqualTo(5);
   }
 
   @ParameterizedTest(name = "{0} is refused: {1}")

@@ -24,17 +24,13 @@ import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.job.TestSettings;
 import java.io.IOException;
-import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +38,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the outcomes of single attempts, mainly of those that fail. */
-class LocalTaskRunnerTest {
+class TaskExecutionTest {
   @TempDir
   private Path folder;
   private Path input;
   private WorkFolder work;
-  private Optional<LocalTaskRunner> runner = Optional.empty();
+  private TaskExecution execution;
 
   @BeforeEach
   void createInput() throws Exception {
@@ -56,15 +52,10 @@ class LocalTaskRunnerTest {
     new OutputFolder(folder.resolve("out")).prepare("job");
   }
 
-  @AfterEach
-  void closeRunner() {
-    runner.ifPresent(LocalTaskRunner::close);
-  }
-
   @Test
   void anExceptionInAMapperIsReportedWithTheRecord() throws Exception {
     TaskOutcome.Failed failed = (TaskOutcome.Failed) map(throwingAt("three"), List.of());
-    assertThat(failed.reason()).contains("IllegalStateException: simulated failure at three").contains("LocalTaskRunnerTest");
+    assertThat(failed.reason()).contains("IllegalStateException: simulated failure at three").contains("TaskExecutionTest");
     assertThat(failed.at()).contains(new RecordPosition(input.toString(), 8));
     assertThat(failed.lasting()).isFalse();
     assertThat(work.root().resolve("job")).isEmptyDirectory();
@@ -138,107 +129,28 @@ class LocalTaskRunnerTest {
   }
 
   @Test
-  void anAttemptWithoutProgressFailsWithItsPosition() throws Exception {
-    CountDownLatch never = new CountDownLatch(1);
-    start("task-timeout = 200 ms", mapping((_, _, _) -> never.await()));
-    TaskOutcome.Failed failed = (TaskOutcome.Failed) run(mapWork(1, List.of()));
-    // On a slow machine the timeout may come before the first record.
-    for (int attempt = 2; failed.at().isEmpty() && attempt < 300; attempt++) {
-      failed = (TaskOutcome.Failed) run(mapWork(attempt, List.of()));
-    }
-    assertThat(failed.reason()).contains("200 ms (flotilla.mapreduce.task-timeout)");
-    assertThat(failed.at()).contains(new RecordPosition(input.toString(), 0));
-  }
-
-  @Test
-  void anEndlessMapperThatEmitsIsCancelled() throws Exception {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    start(mapping((_, line, context) -> {
-      for (long i = 0; i >= 0; i++) {
-        context.emit(line, i);
-        begun.complete(null);
-      }
-    }));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
-    begun.join();
-    runner.orElseThrow().cancel(mapWork(1, List.of()).id());
-    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
-  }
-
-  @Test
-  void aCancelledAttemptHasNoOutcomeWhileItsThreadMayStillWrite() throws Exception {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    CompletableFuture<Void> written = new CompletableFuture<>();
-    start(mapping((_, _, _) -> {
-      begun.complete(null);
-      written.join();
-    }));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
-    begun.join();
-    runner.orElseThrow().cancel(mapWork(1, List.of()).id());
-    assertThat(outcome).isNotDone();
-    written.complete(null);
-    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
-  }
-
-  @Test
-  void aCancellationDoesNotWaitForAHungDisk() throws Exception {
-    HungFile file = new HungFile();
-    start(mapping((_, _, _) -> file.write()));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
-    file.begun.join();
-    AttemptId id = mapWork(1, List.of()).id();
-    try {
-      CompletableFuture.runAsync(() -> runner.orElseThrow().cancel(id)).get(60, TimeUnit.SECONDS);
-    } finally {
-      file.written.complete(null);
-    }
-    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
-  }
-
-  /** Like a real file, it closes only after the call in progress. */
-  private static final class HungFile extends AbstractInterruptibleChannel {
-    final CompletableFuture<Void> begun = new CompletableFuture<>();
-    final CompletableFuture<Void> written = new CompletableFuture<>();
-
-    void write() throws IOException {
-      begin();
-      begun.complete(null);
-      written.join();
-      end(true);
-    }
-
-    @Override
-    protected void implCloseChannel() {
-      written.join();
-    }
-  }
-
-  @Test
   void progressIsReportedWhileTheJobAdvances() throws Exception {
     CompletableFuture<TaskProgress> seen = new CompletableFuture<>();
+    AttemptControl control = new AttemptControl(seen::complete);
     start(mapping((_, line, context) -> {
-      while (!seen.isDone()) {
-        context.emit(line, 1L);
-      }
+      context.emit(line, 1L);
+      control.requestProgress();
+      context.emit(line, 1L);
     }));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), report -> {
-      if (report.counters().get(Counters.MAP_OUTPUT_RECORDS) > 0) {
-        seen.complete(report);
-      }
-    }).toCompletableFuture();
+    TaskOutcome outcome = execution.run(mapWork(1, List.of()), control);
     TaskProgress progress = seen.get(60, TimeUnit.SECONDS);
+    assertThat(progress.counters().get(Counters.MAP_OUTPUT_RECORDS)).isOne();
     assertThat(progress.fraction()).isBetween(0.0, 1.0);
     assertThat(progress.at()).contains(new RecordPosition(input.toString(), 0));
-    assertThat(outcome.get(60, TimeUnit.SECONDS)).isInstanceOf(TaskOutcome.MapDone.class);
+    assertThat(outcome).isInstanceOf(TaskOutcome.MapDone.class);
   }
 
   @Test
   void twoAttemptsOfOneReduceTaskCreateOnlyOneOutputFile() throws Exception {
     start(new LineCount());
     run(mapWork(1, List.of()));
-    CompletableFuture<TaskOutcome> first = runner.orElseThrow().run(reduceWork(1, List.of()), _ -> {}).toCompletableFuture();
-    CompletableFuture<TaskOutcome> second = runner.orElseThrow().run(reduceWork(2, List.of()), _ -> {}).toCompletableFuture();
+    CompletableFuture<TaskOutcome> first = CompletableFuture.supplyAsync(() -> run(reduceWork(1, List.of())), Thread::startVirtualThread);
+    CompletableFuture<TaskOutcome> second = CompletableFuture.supplyAsync(() -> run(reduceWork(2, List.of())), Thread::startVirtualThread);
     assertThat(List.of(first.get(60, TimeUnit.SECONDS), second.get(60, TimeUnit.SECONDS)))
         .allSatisfy(outcome -> assertThat(outcome).isInstanceOf(TaskOutcome.ReduceDone.class));
     assertThat(Files.readAllLines(part())).containsExactly("one\t1", "three\t1", "two\t2");
@@ -296,29 +208,6 @@ class LocalTaskRunnerTest {
     assertThat(Files.readAllLines(part())).containsExactly("two\t500", "three\t500", "one\t500", "four\t500");
   }
 
-  @Test
-  void theEndOfAJobCancelsItsAttempts() throws Exception {
-    CompletableFuture<Void> begun = new CompletableFuture<>();
-    CountDownLatch never = new CountDownLatch(1);
-    start(mapping((_, line, context) -> {
-      context.emit(line, 1L);
-      begun.complete(null);
-      never.await();
-    }));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
-    begun.join();
-    runner.orElseThrow().jobEnded("job");
-    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
-  }
-
-  @Test
-  void filesFromAnEarlierRunAreRemovedAtTheStart() throws Exception {
-    Files.createDirectories(work.root().resolve("job-7/m-00000-1"));
-    Files.writeString(work.root().resolve("job-7/m-00000-1/output"), "x");
-    start(new LineCount());
-    assertThat(work.root()).isEmptyDirectory();
-  }
-
   private Path part() {
     return folder.resolve("out/part-r-00000");
   }
@@ -365,16 +254,15 @@ class LocalTaskRunnerTest {
   }
 
   private void start(String settings, Job<?, ?, ?, ?, ?, ?> job) throws IOException {
-    Function<JobSpec, Job<?, ?, ?, ?, ?, ?>> loader = _ -> job;
-    runner = Optional.of(LocalTaskRunner.start(environment(settings), loader::apply));
+    execution = new TaskExecution(environment(settings), _ -> job);
   }
 
   private TaskEnvironment environment(String... settings) {
     return new TaskEnvironment(TestSettings.with(settings), "here", work, Optional.empty());
   }
 
-  private TaskOutcome run(TaskWork task) throws Exception {
-    return runner.orElseThrow().run(task, _ -> {}).toCompletableFuture().get(60, TimeUnit.SECONDS);
+  private TaskOutcome run(TaskWork task) {
+    return execution.run(task, new AttemptControl(_ -> {}));
   }
 
   private TaskWork.MapWork mapWork(long attempt, List<RecordPosition> badRecords) throws IOException {
