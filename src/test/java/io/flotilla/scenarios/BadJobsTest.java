@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,7 +81,11 @@ class BadJobsTest {
   }
 
   private void assertRefused(ObjectNode job, int status, String... because) {
-    HttpResponse<String> response = JobRun.refusalOf(cluster, job);
+    // A job whose planning was too slow for a refusal is listed, so each try has its own output.
+    HttpResponse<String> response = Await.value("the job is refused", () -> {
+      output = folder.resolve("out-" + UUID.randomUUID());
+      return JobRun.refusalOf(cluster, job.put("output", output.toString()));
+    });
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
     assertThat(response.body()).contains("\"outcome\":\"not-applied\"").contains(because);
     assertThat(output).doesNotExist();
@@ -109,7 +114,7 @@ class BadJobsTest {
   @Test
   void anOutputThatExists() throws IOException {
     Files.createDirectories(output);
-    HttpResponse<String> response = JobRun.refusalOf(cluster, builtIn("wordcount", text));
+    HttpResponse<String> response = Await.value("the job is refused", () -> JobRun.refusalOf(cluster, builtIn("wordcount", text)));
     assertThat(response.statusCode()).isEqualTo(409);
     assertThat(response.body()).contains(output.toString());
     Cli.until(result -> result.status() == 1 && result.err().contains(output.toString()), folder,

@@ -6,6 +6,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.node.FileSettings;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.kv.KvClient;
@@ -16,9 +17,11 @@ import io.flotilla.mapreduce.actor.CoordinatorListener;
 import io.flotilla.mapreduce.actor.JobService;
 import io.flotilla.mapreduce.engine.NodeTaskRunner;
 import io.flotilla.mapreduce.engine.TaskEnvironment;
+import io.flotilla.mapreduce.engine.ThrottledStore;
 import io.flotilla.mapreduce.io.FileJobPlanner;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
@@ -26,10 +29,13 @@ import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.persistence.rocksdb.RecordSpace;
+import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.Health;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.traffic.ClientPort;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,10 +52,13 @@ final class JobFrontend implements ServiceFrontend {
   private static final String JAR_JOBS = "mapreduce-jobs";
   /** A task fails if a read or write of records takes longer. */
   private static final Duration STORE_LIMIT = Duration.ofSeconds(30);
+  /** Tasks leave the store this much room to grow, or a tenth of a small disk. */
+  private static final long DISK_MARGIN_BYTES = 256 << 20;
 
   private final MapReduceSettings settings;
   private final KvSettings kv;
   private final Path dataFolder;
+  private final long fileReserveBytes;
   /** Where the jobs of names other than administrators may read and write. */
   private final List<Path> jobFolders;
   private final Supplier<Optional<ObjectStore>> files;
@@ -89,6 +98,7 @@ final class JobFrontend implements ServiceFrontend {
     settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);
     dataFolder = PersistenceSettings.from(config).directory();
+    fileReserveBytes = FileSettings.isOn(config) ? FileSettings.from(config).reserveBytes() : 0;
     jobFolders = SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders");
   }
 
@@ -101,26 +111,33 @@ final class JobFrontend implements ServiceFrontend {
   /** Throws if the folder for tasks cannot be used, or if the shuffle's host is not an address of this machine. */
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
-    KvClient client = KvClients.patient(node.groups(), node.directory(), kv, STORE_LIMIT, node.time(), node.newRandom());
+    KvClient client = new ThrottledStore(KvClients.patient(node.groups(), node.directory(), kv, STORE_LIMIT, node.time(), node.newRandom()),
+        NodeHealth.throttlesOf(node).of(ClientPort.REST), STORE_LIMIT, node.system().executionContext());
     JobObjects objects = new NodeObjects(node.self().id(), files.get());
     Optional<RecordStore> store = Optional.of(new RecordStore(client, objects));
-    NodeTaskRunner runner = runner(node.self().id(), client, store);
+    NodeTaskRunner runner = runner(node.self().id(), client, store, () -> diskFloor(node));
     JobPlanner planner = new FileJobPlanner(settings, runner, store,
-        new ShardAdmin(node.groups(), node.planner(), node.clock()), objects);
+        new ShardAdmin(node.groups(), node.planner(), node.clock()), objects, node::folderLevel);
     long memoryBytes = memoryBytes();
     JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node, memoryBytes)), new JobMetrics(metrics));
     return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies()).routes());
   }
 
-  private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store) {
+  private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store, Supplier<DiskFloor> floor) {
     WorkFolder folder = settings.directory().isEmpty() ? new WorkFolder(dataFolder.resolve("mapreduce"))
         : WorkFolder.within(Path.of(settings.directory()), node, dataFolder);
-    TaskEnvironment environment = new TaskEnvironment(settings, node, folder, store);
+    TaskEnvironment environment = new TaskEnvironment(settings, node, folder, store, floor);
     try {
       return new NodeTaskRunner(client, environment, dataFolder.resolve(JAR_JOBS));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }
+  }
+
+  private DiskFloor diskFloor(NodeContext node) {
+    long storeBytes = Math.max(fileReserveBytes, RecordSpace.neededBytes(RocksPersistence.get(node.system())));
+    long marginBytes = Math.min(DISK_MARGIN_BYTES, dataFolder.toFile().getTotalSpace() / 10);
+    return new DiskFloor(dataFolder.toAbsolutePath().toString(), storeBytes + marginBytes);
   }
 
   /** The number of task slots. Nodes on the same machine share its processors and its memory. */

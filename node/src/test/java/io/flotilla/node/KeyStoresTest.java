@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskId;
@@ -75,7 +76,7 @@ class KeyStoresTest {
     Optional<TlsSettings> taskTls = jobsOf(remoting("node", "node")).withoutTlsKey().tls();
     WorkFolder work = new WorkFolder(folder.resolve("work"));
     try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, serverTls);
-        Shuffle shuffle = new Shuffle(work, "n1", 0, folder, taskTls)) {
+        Shuffle shuffle = new Shuffle(work, "n1", 0, folder, taskTls, DiskFloor.NONE)) {
       AttemptId attempt = new AttemptId(new TaskId("job", TaskId.Phase.MAP, 0), 1);
       shuffle.fetch(
           List.of(new MapOutput(attempt, "n2", "127.0.0.1", server.port(), MapOutput.secretOf("job", server.secret()))),

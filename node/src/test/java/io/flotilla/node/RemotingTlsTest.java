@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
@@ -73,7 +74,7 @@ class RemotingTlsTest {
     TlsSettings own = new TlsSettings(authority.issue("n1", "flotilla-node").certificate(), "never read", authority.certificate(), true);
     WorkFolder work = new WorkFolder(folder.resolve("work"));
     try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, Optional.of(new TlsFiles(authority.issue("n2", serverName))));
-        Shuffle shuffle = new Shuffle(work, "n1", 0, folder, Optional.of(own))) {
+        Shuffle shuffle = new Shuffle(work, "n1", 0, folder, Optional.of(own), DiskFloor.NONE)) {
       shuffle.fetch(List.of(new MapOutput(new AttemptId(new TaskId("job", TaskId.Phase.MAP, 0), 1), "n2", "127.0.0.1", server.port(),
           MapOutput.secretOf("job", server.secret()))), () -> { });
 

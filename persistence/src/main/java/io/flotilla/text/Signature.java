@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 final class Signature {
   private static final String UNPACK = "unpack it first";
   private static final String EXPORT = "export it as plain text first";
+  private static final String HADOOP = "convert it with 'hadoop fs -text' first";
+  private static final int MIN_BINARY_BYTES = 4;
   private static final int MIN_WIDE_BYTES = 8;
 
   /** The first match counts. The marks of UTF-32 come before those of UTF-16, with which they begin. */
@@ -39,7 +41,12 @@ final class Signature {
       new Signature("255044462d3[12]2e", new Unreadable("a PDF document", EXPORT)),
       new Signature("d0cf11e0a1b11ae1", new Unreadable("an office document", EXPORT)),
       new Signature("5041523115", new Unreadable("a Parquet file", EXPORT)),
-      new Signature("4f626a01", new Unreadable("an Avro file", EXPORT)));
+      new Signature("4f626a01", new Unreadable("an Avro file", EXPORT)),
+      new Signature("5345510[4-6]", new Unreadable("a SequenceFile of Hadoop", HADOOP)),
+      new Signature("4f5243(..){0,64}?00", new Unreadable("an ORC file", EXPORT)),
+      new Signature("789c", new Unreadable("compressed with zlib, as in Hadoop's .deflate", HADOOP)));
+  /** Such a file has no magic number. It begins with two lengths, unless it is empty. */
+  private static final Pattern HADOOP_BLOCK = Pattern.compile("(00(?!000000).{6}){2}|0{8}$");
 
   private final Pattern digits;
   private final FileKind kind;
@@ -53,9 +60,25 @@ final class Signature {
     int length = Math.min(head.length, FileKind.HEAD_BYTES);
     String digits = HexFormat.of().formatHex(head, 0, length);
     return ALL.stream().filter(known -> known.digits.matcher(digits).lookingAt()).findFirst().map(known -> known.kind)
-        .orElseGet(() -> isWide(head, length)
-            ? new Unreadable("text in UTF-32 or UTF-16 without a byte order mark", "save it as UTF-8")
-            : new Text(StandardCharsets.UTF_8, 0));
+        .orElseGet(() -> withoutSignature(head, length, digits));
+  }
+
+  private static FileKind withoutSignature(byte[] head, int length, String digits) {
+    if (isWide(head, length)) {
+      return new Unreadable("text in UTF-32 or UTF-16 without a byte order mark", "save it as UTF-8");
+    }
+    if (HADOOP_BLOCK.matcher(digits).lookingAt()) {
+      return new Unreadable("binary, probably compressed with Hadoop's snappy or lz4", HADOOP);
+    }
+    return isBinary(head, length) ? new Unreadable("in an unknown binary format", EXPORT) : new Text(StandardCharsets.UTF_8, 0);
+  }
+
+  /** Each sign alone also occurs in text: Hive separates fields by control characters, and Latin-1 is not valid UTF-8. */
+  private static boolean isBinary(byte[] head, int length) {
+    String text = new String(head, 0, length, StandardCharsets.UTF_8);
+    long rareControls = text.chars().filter(each -> (each >= 4 && each <= 6) || (each >= 0x10 && each <= 0x1a)).count();
+    // The head may end within a character.
+    return rareControls >= MIN_BINARY_BYTES && text.chars().limit(text.length() - 1L).anyMatch(each -> each == 0 || each == 0xfffd);
   }
 
   /** In these encodings, the high bytes of most characters are control characters, and they are on the same side of each pair. */

@@ -63,14 +63,9 @@ public final class JobRun {
     return new JobRun(cluster, accepted.path("id").asText(), Path.of(job.path("output").asText()));
   }
 
-  /**
-   * Submits a job that must be refused, and returns the refusal. The coordinator answers 202 if the planning takes more
-   * than two seconds. The same request then gets the refusal later.
-   */
-  public static HttpResponse<String> refusalOf(LocalCluster cluster, ObjectNode job) {
-    UUID session = UUID.randomUUID();
-    return Await.value("the job is refused",
-        () -> Optional.of(post(cluster, job, session)).filter(response -> response.statusCode() / 100 == 4));
+  /** Submits a job that must be refused. Empty if its planning takes over two seconds: it is then accepted, and fails. */
+  public static Optional<HttpResponse<String>> refusalOf(LocalCluster cluster, ObjectNode job) throws IOException {
+    return Optional.of(post(cluster, job, UUID.randomUUID())).filter(response -> response.statusCode() / 100 == 4);
   }
 
   /** The message of a job that must not run. It is a failure if the job was accepted while it was still being planned. */

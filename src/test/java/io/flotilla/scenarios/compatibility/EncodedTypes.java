@@ -19,10 +19,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Finds the encoded types in the compiled code, so that a new one cannot be forgotten. */
 final class EncodedTypes {
   /**
-   * These never reach another version. A node starts its children from its own jars, and deletes its files of map output
-   * when it starts. A salvage deletes its spool.
+   * These never reach another version. A node starts its children from its own jars. A salvage deletes its spool.
    */
-  private static final Set<String> LOCAL = Set.of("ChildMessage", "SegmentFile.Index", "Spool.Entry");
+  private static final Set<String> LOCAL = Set.of("ChildMessage", "Spool.Entry");
 
   private EncodedTypes() {}
 

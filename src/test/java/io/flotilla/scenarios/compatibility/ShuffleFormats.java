@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
@@ -55,7 +56,7 @@ final class ShuffleFormats {
   private static void writeMapOutput(WorkFolder folder, AttemptId attempt) throws IOException {
     folder.scratch(attempt);
     byte[] record = "keyvalue".getBytes(UTF_8);
-    try (SegmentFileWriter writer = new SegmentFileWriter(folder.mapOutput(attempt))) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(folder.mapOutput(attempt), DiskFloor.NONE)) {
       writer.endSegment();
       writer.append(record, 0, 3, record, 3, 5);
       writer.endSegment();

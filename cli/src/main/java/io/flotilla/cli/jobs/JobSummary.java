@@ -17,7 +17,7 @@ final class JobSummary {
       Counters.MAP_OUTPUT_BYTES, Counters.COMBINE_INPUT_RECORDS, Counters.COMBINE_OUTPUT_RECORDS, Counters.SPILLED_RECORDS,
       Counters.SPILLS, Counters.SHUFFLE_BYTES, Counters.REDUCE_MERGES, Counters.REDUCE_INPUT_GROUPS, Counters.REDUCE_INPUT_RECORDS,
       Counters.REDUCE_OUTPUT_RECORDS, Counters.REDUCE_OUTPUT_BYTES, Counters.SKIPPED_RECORDS, Counters.MALFORMED_RECORDS,
-      Counters.MAP_OBJECT_BYTES, Counters.MAP_LOCAL_BYTES);
+      Counters.MAP_OBJECT_BYTES, Counters.MAP_LOCAL_BYTES, Counters.IGNORED_FILES);
 
   private final JobView job;
 
@@ -43,6 +43,10 @@ final class JobSummary {
     if (job.counter(Counters.SKIPPED_RECORDS) > 0) {
       line(out, "skipped", Quantities.count(job.counter(Counters.SKIPPED_RECORDS), "bad record"));
       job.skipped().forEach(bad -> line(out, "", "%s:%d in %s: %s".formatted(bad.source(), bad.offset(), bad.task(), bad.reason())));
+    }
+    if (job.counter(Counters.IGNORED_FILES) > 0) {
+      line(out, "ignored", "%s that other jobs have left, such as _SUCCESS or those in _temporary"
+          .formatted(Quantities.count(job.counter(Counters.IGNORED_FILES), "file")));
     }
     if (job.counter(Counters.MALFORMED_RECORDS) > 0) {
       line(out, "warning", "%s not UTF-8, so words and patterns may be missed; 'iconv' converts other encodings"

@@ -5,8 +5,10 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.os.UserPaths;
+import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Pause;
 import java.io.IOException;
@@ -99,6 +101,10 @@ final class MapReduceRunCommand implements Callable<Integer> {
       out().println(ended.json());
     } else {
       JobSummary.print(out(), ended);
+    }
+    if (ended.hasSucceeded() && ended.counter(Counters.SKIPPED_RECORDS) > 0) {
+      say("warning: the output is incomplete, because %s skipped %s"
+          .formatted(ended.id(), Quantities.count(ended.counter(Counters.SKIPPED_RECORDS), "bad record")));
     }
     return ended.hasSucceeded() ? 0 : 1;
   }

@@ -32,7 +32,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * follow a change wait until the change is in the log. Used only by the coordinator's actor.
  */
 final class CoordinatorEpoch {
-  /** Approximate size of the changes in one command, well below {@code flotilla.raft.max-command-size}. */
+  /** Size of the changes in one command. A larger change is sent alone. */
   private static final int MAX_COMMAND_BYTES = 256 * 1024;
   private static final int SHOW_AFTER_TICKS = 10;
 
@@ -121,11 +121,14 @@ final class CoordinatorEpoch {
   /** Combines consecutive changes into one command. */
   private void proposeChanges() {
     List<JobChange> changes = new ArrayList<>();
-    int bytes = 0;
-    while (effects.peek() instanceof SchedulerEffect.Append(var change) && bytes < MAX_COMMAND_BYTES) {
+    int roomBytes = Math.min(MAX_COMMAND_BYTES, setup.settings().scheduling().maxMessageBytes());
+    while (effects.peek() instanceof SchedulerEffect.Append(var change)) {
+      roomBytes -= JobChange.CODEC.encode(change).length;
+      if (roomBytes < 0 && !changes.isEmpty()) {
+        break;
+      }
       effects.remove();
       changes.add(change);
-      bytes += JobChange.CODEC.encode(change).length;
       report(change);
     }
     proposing = true;

@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.actor;
 
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
@@ -11,18 +12,18 @@ import io.flotilla.mapreduce.scheduler.WorkerReport.EndedAttempt;
 import io.flotilla.mapreduce.scheduler.WorkerReport.RunningAttempt;
 import io.flotilla.mapreduce.scheduler.WorkerSite;
 import io.flotilla.raft.actor.RaftClock;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -63,6 +64,10 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
   /** The name of the actor. Other nodes use it in the actor's path. */
   public static final String NAME = "mapreduce-worker";
 
+  /** More outcomes might not fit into a message. Until their turn, the other ended attempts are reported as running. */
+  private static final int OUTCOMES_PER_REPORT = 4;
+  private static final TaskProgress FINISHED = new TaskProgress(1, Counters.NONE, Optional.empty());
+
   private record Running(TaskWork work, long startedNanos, TaskProgress progress) {}
 
   private final ActorContext<Command> context;
@@ -70,7 +75,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
   private final WorkerSite site;
   private final Map<AttemptId, Running> running = new LinkedHashMap<>();
   private final Map<AttemptId, EndedAttempt> ended = new LinkedHashMap<>();
-  private final Set<AttemptId> known = new HashSet<>();
+  /** By job. */
+  private final Map<String, Set<AttemptId>> known = new HashMap<>();
   private long epoch;
   private long announcedNanos;
   private long reports;
@@ -109,11 +115,11 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
       case WorkerProtocol.Announce announce -> onAnnounce(announce);
       case WorkerProtocol.Start(_, var work) -> onStart(work);
       case WorkerProtocol.Cancel(_, var attempt) -> onCancel(attempt);
-      case WorkerProtocol.Acknowledge(_, var attempt) -> ended.remove(attempt);
+      case WorkerProtocol.Acknowledge(_, var attempt) -> onAcknowledge(attempt);
       case WorkerProtocol.Forget(_, var jobId) -> onForget(jobId);
       case Beat _ -> onBeat();
       case Progressed(var attempt, var progress) ->
-          running.computeIfPresent(attempt, (_, run) -> new Running(run.work(), run.startedNanos(), progress));
+          running.computeIfPresent(attempt, (_, run) -> new Running(run.work(), run.startedNanos(), progress.inBrief()));
       case Ended(var attempt, var outcome) -> onEnded(attempt, outcome);
     }
     return this;
@@ -132,7 +138,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
 
   /** Ignores the message if no slot is free or the attempt is already known. The coordinator sends it again if necessary. */
   private void onStart(TaskWork work) {
-    if (running.size() >= setup.slots().getAsInt() || !known.add(work.id())) {
+    if (running.size() >= setup.slots().getAsInt() 
+        || !known.computeIfAbsent(work.id().task().jobId(), _ -> new HashSet<>()).add(work.id())) {
       return;
     }
     context.getLog().debug("{} starts {}", site, work.id());
@@ -149,8 +156,14 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
     }
   }
 
+  private void onAcknowledge(AttemptId attempt) {
+    if (ended.remove(attempt) != null && ended.size() >= OUTCOMES_PER_REPORT) {
+      report();
+    }
+  }
+
   private void onForget(String jobId) {
-    if (known.removeIf(attempt -> isOf(attempt, jobId) && !running.containsKey(attempt))) {
+    if (running.keySet().stream().noneMatch(attempt -> isOf(attempt, jobId)) && known.remove(jobId) != null) {
       context.getLog().debug("{} removes {}", site, jobId);
     }
     ended.keySet().removeIf(attempt -> isOf(attempt, jobId));
@@ -184,13 +197,12 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
 
   private void report() {
     setup.coordinator().current().ifPresent(current -> {
-      List<RunningAttempt> attempts = running.values().stream()
-          .map(run -> new RunningAttempt(run.work().id(), run.progress(), millisSince(run.startedNanos()))).toList();
-      SortedSet<String> jobs = new TreeSet<>();
-      known.forEach(attempt -> jobs.add(attempt.task().jobId()));
+      List<RunningAttempt> attempts = Stream.concat(
+          running.values().stream().map(run -> new RunningAttempt(run.work().id(), run.progress(), millisSince(run.startedNanos()))),
+          ended.values().stream().skip(OUTCOMES_PER_REPORT).map(end -> new RunningAttempt(end.id(), FINISHED, end.millis()))).toList();
       reports++;
-      setup.reports().accept(current, new CoordinatorProtocol.Report(new WorkerReport(site, reports, setup.slots().getAsInt(),
-          attempts, new ArrayList<>(ended.values()), jobs)));
+      setup.reports().accept(current, new CoordinatorProtocol.Report(new WorkerReport(site, reports, setup.slots().getAsInt(), attempts,
+          ended.values().stream().limit(OUTCOMES_PER_REPORT).toList(), new TreeSet<>(known.keySet()))));
     });
   }
 

@@ -71,7 +71,7 @@ final class ChildAttempt {
     hold(Optional.of(taken));
     try {
       taken.awaitReady(timeout);
-      TaskOutcome ending = taken.run(new ChildMessage.Run(work), this::onProgress);
+      TaskOutcome ending = taken.run(new ChildMessage.Run(environment.floor().get(), work), this::onProgress);
       hasSucceeded = ending instanceof TaskOutcome.MapDone || ending instanceof TaskOutcome.ReduceDone;
       return ending;
     } catch (Child.GoneException gone) {

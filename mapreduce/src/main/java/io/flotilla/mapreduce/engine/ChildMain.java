@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.engine;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import java.io.BufferedInputStream;
@@ -38,13 +39,14 @@ public final class ChildMain {
   private final Duration taskTimeout;
   private final TaskExecution execution;
   private final LocalJobProbe probe;
+  private volatile DiskFloor floor = DiskFloor.NONE;
   private volatile Optional<Request> current = Optional.empty();
 
   private ChildMain(DataInputStream in, OutputStream out, ChildMessage.Begin begin) {
     this.in = in;
     this.out = out;
     TaskEnvironment environment = new TaskEnvironment(begin.settings(), begin.node(), new WorkFolder(Path.of(begin.folder())),
-        Optional.of(new RecordStore(store, objects)));
+        Optional.of(new RecordStore(store, objects)), () -> floor);
     // The job's jar is on the class path.
     TaskExecution.JobLoader loader = spec -> spec.jar().isEmpty() ? Jobs.builtIn(spec) : Jobs.load(spec, ChildMain.class.getClassLoader());
     this.taskTimeout = environment.settings().taskTimeout();
@@ -133,7 +135,10 @@ public final class ChildMain {
 
     private ChildMessage handle() throws JobRefusedException {
       return switch (message) {
-        case ChildMessage.Run(var work) -> new ChildMessage.Ended(execution.run(work, control));
+        case ChildMessage.Run(var latestFloor, var work) -> {
+          floor = latestFloor;
+          yield new ChildMessage.Ended(execution.run(work, control));
+        }
         case ChildMessage.AskTraits(var spec) -> new ChildMessage.TraitsAre(probe.traits(spec));
         case ChildMessage.Sample(var spec, var ranges, var recordsPerRange) ->
           new ChildMessage.Sampled(probe.sampleKeys(spec, ranges, recordsPerRange));

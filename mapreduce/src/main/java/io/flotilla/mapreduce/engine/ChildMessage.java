@@ -4,6 +4,7 @@ import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
@@ -42,7 +43,7 @@ sealed interface ChildMessage {
   record Ready() implements ChildMessage {}
 
   /** Node: run this attempt. Answered by {@link Ended}. */
-  record Run(TaskWork work) implements ChildMessage {}
+  record Run(DiskFloor floor, TaskWork work) implements ChildMessage {}
 
   /** Child: progress of the attempt. */
   record Advanced(TaskProgress progress) implements ChildMessage {}

@@ -1,10 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
 import io.flotilla.mapreduce.job.RecordPosition;
-import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import io.flotilla.text.Causes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** The job's own code threw an exception during an attempt. */
@@ -13,16 +10,7 @@ final class JobCodeException extends Exception {
 
   private final transient Optional<RecordPosition> position;
 
-  /** Returns the failure of the job's code. If the exception only passed through that code, throws it again. */
-  static JobCodeException of(Throwable thrown, Optional<RecordPosition> position) throws IOException {
-    return switch (thrown) {
-      case OutputException e -> throw e.getCause();
-      case UncheckedIOException e when e.getCause() instanceof CorruptSegmentException corrupt -> throw corrupt;
-      default -> new JobCodeException(thrown, position);
-    };
-  }
-
-  private JobCodeException(Throwable thrown, Optional<RecordPosition> position) {
+  JobCodeException(Throwable thrown, Optional<RecordPosition> position) {
     super(describe(thrown), thrown);
     this.position = position;
   }

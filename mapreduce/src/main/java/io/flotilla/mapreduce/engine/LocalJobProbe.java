@@ -24,6 +24,10 @@ import java.util.Optional;
 
 /** Runs the job's class in this JVM. */
 public final class LocalJobProbe implements JobProbe {
+  /** The sample goes to the node's heap, so both its keys and their number are limited. */
+  private static final int MAX_KEY_BYTES = 256;
+  private static final int MAX_KEYS_PER_RANGE = 200;
+
   private final MapReduceSettings settings;
   private final Optional<RecordStore> store;
   private final TaskExecution.JobLoader loader;
@@ -71,7 +75,7 @@ public final class LocalJobProbe implements JobProbe {
     for (InputRange range : ranges) {
       try (RecordReader<K1, V1> reader = RecordReader.open(job.input(), List.of(range), settings, store)) {
         Mapper<K1, V1, K2, V2> mapper = job.mapper();
-        SampleContext<K1, V1, K2, V2> context = new SampleContext<>(job.keys(), reader, keys);
+        SampleContext<K1, V1, K2, V2> context = new SampleContext<>(job.keys(), reader, keys, keys.size() + MAX_KEYS_PER_RANGE);
         for (int i = 0; i < recordsPerRange && reader.next(); i++) {
           mapper.map(reader.key(), reader.value(), context);
         }
@@ -85,13 +89,15 @@ public final class LocalJobProbe implements JobProbe {
   }
 
   /** Collects the emitted keys and ignores everything else. */
-  private record SampleContext<K1, V1, K2, V2>(Codec<K2> codec, RecordReader<K1, V1> reader, List<byte[]> keys)
+  private record SampleContext<K1, V1, K2, V2>(Codec<K2> codec, RecordReader<K1, V1> reader, List<byte[]> keys, int maxKeys)
       implements MapContext<K2, V2> {
     @Override
     public void emit(K2 key, V2 value) {
-      ByteSink sink = new ByteSink();
-      codec.encode(key, sink);
-      keys.add(Arrays.copyOf(sink.array(), sink.length()));
+      if (keys.size() < maxKeys) {
+        ByteSink sink = new ByteSink();
+        codec.encode(key, sink);
+        keys.add(Arrays.copyOf(sink.array(), Math.min(sink.length(), MAX_KEY_BYTES)));
+      }
     }
 
     @Override

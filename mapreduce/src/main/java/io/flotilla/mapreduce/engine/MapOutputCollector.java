@@ -7,6 +7,9 @@ import io.flotilla.mapreduce.api.Combiner;
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.LongCombiner;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.DiskFloor;
+import io.flotilla.mapreduce.job.TaskException;
+import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.sort.Groups;
 import io.flotilla.mapreduce.sort.KeyBytes;
 import io.flotilla.mapreduce.sort.MergeCursor;
@@ -17,6 +20,7 @@ import io.flotilla.mapreduce.sort.SegmentFileWriter;
 import io.flotilla.mapreduce.sort.SortBuffer;
 import io.flotilla.mapreduce.sort.SummingTable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,10 +33,12 @@ import java.util.Optional;
  * disk when the memory is full, and finally merges the spills. The combiner runs both before a spill and during a merge.
  * For a {@link LongCombiner} on {@link Codecs#LONG}, a {@link SummingTable} replaces the combiner before a spill.
  */
-final class MapOutputCollector<K2, V2> {
+final class MapOutputCollector<K2, V2> implements PairSink<K2, V2> {
   private final AttemptControl control;
   private final Map<String, Long> counters;
   private final Path folder;
+  private final Path output;
+  private final DiskFloor floor;
   private final int partitions;
   private final int mergeFactor;
   private final int limitBytes;
@@ -48,30 +54,35 @@ final class MapOutputCollector<K2, V2> {
   private final List<SegmentFile> spills = new ArrayList<>();
   private SortBuffer buffer;
   private Optional<SummingTable> table;
+  private boolean isSpilling;
+  private Optional<IOException> failedAppend = Optional.empty();
   private int written;
   private long outputRecords;
   private long outputBytes;
 
   MapOutputCollector(Job<?, ?, K2, V2, ?, ?> job, TaskEnvironment environment, AttemptControl control, Map<String, Long> counters,
-      Path folder, PartitionChooser<K2> chooser, int partitions) {
+      TaskWork.MapWork work) throws IOException {
     this.control = control;
     this.counters = counters;
-    this.folder = folder;
-    this.partitions = partitions;
+    this.folder = environment.folder().scratch(work.id());
+    this.output = environment.folder().mapOutput(work.id());
+    this.floor = environment.floor().get();
+    this.partitions = work.reducers();
     this.mergeFactor = environment.settings().mergeFactor();
     this.limitBytes = environment.settings().sortBufferBytes();
     this.keys = job.keys();
     this.values = job.values();
     this.order = new KeyBytes(job.order());
     this.combiner = job.combiner();
-    this.chooser = chooser;
+    this.chooser = new PartitionChooser<>(job.partitioner(), work.boundaries(), partitions);
     this.buffer = new SortBuffer(order, partitions, limitBytes);
     this.table = combiner.flatMap(found -> values.equals(Codecs.LONG) && found instanceof LongCombiner<?> numbers
         ? Optional.of(new SummingTable(buffer, numbers.operator(), limitBytes))
         : Optional.empty());
   }
 
-  void emit(K2 key, V2 value) throws IOException {
+  @Override
+  public void emit(K2 key, V2 value) throws IOException {
     keySink.clear();
     keys.encode(key, keySink);
     outputRecords++;
@@ -111,14 +122,19 @@ final class MapOutputCollector<K2, V2> {
         spill();
       }
       if (!buffer.hasRoomFor(keyLength, valueLength, 0)) {
-        throw new IOException("an emitted record has %d bytes and does not fit into flotilla.mapreduce.sort-buffer (%d bytes)"
-            .formatted(keyLength + (long) valueLength, limitBytes));
+        throw new TaskException("an emitted record has %d bytes and does not fit into flotilla.mapreduce.sort-buffer (%d bytes)"
+            .formatted(keyLength + (long) valueLength, limitBytes), false);
       }
     }
   }
 
-  /** Sorts the records in memory, merges them with the spills, and writes the result to {@code output}. */
-  SegmentFile finish(Path output) throws IOException {
+  @Override
+  public List<Long> finish() throws IOException {
+    return writeAll().segmentBytes();
+  }
+
+  /** Sorts the records in memory, and merges them with the spills. */
+  private SegmentFile writeAll() throws IOException {
     if (spills.isEmpty()) {
       return writeBuffer(output);
     }
@@ -135,16 +151,31 @@ final class MapOutputCollector<K2, V2> {
     return merge(spills, output);
   }
 
-  /** Sets the counters of the emitted records. */
-  void countTo(Map<String, Long> target) {
-    target.put(Counters.MAP_OUTPUT_RECORDS, outputRecords);
-    target.put(Counters.MAP_OUTPUT_BYTES, outputBytes);
+  @Override
+  public boolean isBusy() {
+    return isSpilling;
+  }
+
+  @Override
+  public long records() {
+    return outputRecords;
+  }
+
+  @Override
+  public long bytes() {
+    return outputBytes;
   }
 
   private void spill() throws IOException {
     counters.merge(Counters.SPILLS, 1L, Long::sum);
     counters.merge(Counters.SPILLED_RECORDS, (long) buffer.records(), Long::sum);
-    spills.add(writeBuffer(nextFile()));
+    isSpilling = true;
+    try {
+      spills.add(writeBuffer(nextFile()));
+    } catch (RuntimeException | Error e) {
+      throw new TaskException("sorting or combining has failed: " + JobCodeException.describe(e), e instanceof LinkageError);
+    }
+    isSpilling = false;
   }
 
   private Path nextFile() {
@@ -159,7 +190,7 @@ final class MapOutputCollector<K2, V2> {
       counters.put(Counters.COMBINE_INPUT_RECORDS, outputRecords);
       counters.merge(Counters.COMBINE_OUTPUT_RECORDS, (long) buffer.records(), Long::sum);
     }
-    try (SegmentFileWriter writer = new SegmentFileWriter(path)) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(path, floor)) {
       for (int partition = 0; partition < partitions; partition++) {
         write(sorted.partition(partition), inMemory, writer);
       }
@@ -171,7 +202,7 @@ final class MapOutputCollector<K2, V2> {
 
   private SegmentFile merge(List<SegmentFile> files, Path path) throws IOException {
     SegmentFile merged;
-    try (SegmentFileWriter writer = new SegmentFileWriter(path)) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(path, floor)) {
       for (int partition = 0; partition < partitions; partition++) {
         try (RecordCursor cursor = open(files, partition)) {
           write(cursor, combiner, writer);
@@ -209,16 +240,19 @@ final class MapOutputCollector<K2, V2> {
   }
 
   private void combine(RecordCursor records, Combiner<K2, V2> by, SegmentFileWriter writer) throws IOException {
-    Groups<K2, V2> groups = new Groups<>(records, order, keys, values);
+    Groups<K2, V2> groups = new Groups<>(records, order, keys, values, control::beat);
     long[] out = new long[1];
     while (groups.next()) {
-      control.beat();
       by.combine(groups.key(), groups.values(), value -> {
         combinedSink.clear();
         values.encode(value, combinedSink);
         out[0]++;
+        control.beat();
         appendQuietly(writer, groups);
       });
+    }
+    if (failedAppend.isPresent()) {
+      throw failedAppend.get(); // The combiner has caught it.
     }
     counters.merge(Counters.COMBINE_INPUT_RECORDS, groups.records(), Long::sum);
     counters.merge(Counters.COMBINE_OUTPUT_RECORDS, out[0], Long::sum);
@@ -228,7 +262,8 @@ final class MapOutputCollector<K2, V2> {
     try {
       writer.append(groups.keyArray(), 0, groups.keyLength(), combinedSink.array(), 0, combinedSink.length());
     } catch (IOException e) {
-      throw new OutputException(e);
+      failedAppend = Optional.of(e);
+      throw new UncheckedIOException(e);
     }
   }
 }

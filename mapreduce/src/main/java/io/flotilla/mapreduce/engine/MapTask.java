@@ -12,10 +12,10 @@ import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.objects.ObjectException;
-import io.flotilla.mapreduce.sort.SegmentFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,7 +30,7 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   private final SortedMap<String, Long> counters = new TreeMap<>();
   private final Set<RecordPosition> badRecords;
   private final RecordReader<K1, V1> reader;
-  private final MapOutputCollector<K2, V2> collector;
+  private final PairSink<K2, V2> sink;
   private final long totalBytes;
   private boolean hasRecord;
   private long inputRecords;
@@ -43,24 +43,27 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
     this.control = control;
     this.badRecords = new HashSet<>(work.badRecords());
     this.reader = RecordReader.open(job.input(), work.split().ranges(), environment.settings(), environment.store());
-    this.collector = new MapOutputCollector<>(job, environment, control, counters, environment.folder().scratch(work.id()),
-        new PartitionChooser<>(job.partitioner(), work.boundaries(), work.reducers()), work.reducers());
+    this.sink = new MapOutputCollector<>(job, environment, control, counters, work);
     this.totalBytes = work.split().objectBytes() + work.split().ranges().stream()
         .mapToLong(range -> range instanceof InputRange.FileRange file ? file.lengthBytes() : 0).sum();
   }
 
   TaskOutcome run() throws IOException, JobCodeException {
     control.begin(this);
-    countLocalBytes();
-    try (reader) {
+    countPlannedInput();
+    try (reader; sink) {
       mapAll();
-      SegmentFile output = collector.finish(environment.folder().mapOutput(work.id()));
-      control.beat();
-      return new TaskOutcome.MapDone(counters(), output.segmentBytes());
+      List<Long> segmentBytes = sink.finish();
+      return new TaskOutcome.MapDone(counters(), segmentBytes);
     }
   }
 
-  private void countLocalBytes() {
+  private void countPlannedInput() {
+    for (InputRange range : work.split().ranges()) {
+      if (range instanceof InputRange.IgnoredFiles(var count)) {
+        counters.put(Counters.IGNORED_FILES, (long) count);
+      }
+    }
     if (work.split().objectBytes() > 0) {
       counters.put(Counters.MAP_OBJECT_BYTES, work.split().objectBytes());
       counters.put(Counters.MAP_LOCAL_BYTES, work.split().bytesByNode().getOrDefault(environment.node(), 0L));
@@ -79,13 +82,15 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
       } else {
         map(mapper, context);
       }
+      hasRecord = false;
+      context.throwIfFailed();
     }
-    hasRecord = false;
     try {
       mapper.finish(context);
     } catch (Throwable e) {
-      throw JobCodeException.of(e, position());
+      throw failure(e, context);
     }
+    context.throwIfFailed();
   }
 
   /** Adds the file's name, because the messages of the operating system do not contain it. */
@@ -103,8 +108,13 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
     try {
       mapper.map(reader.key(), reader.value(), context);
     } catch (Throwable e) {   // any error, even a stack overflow, counts as a failure on this record
-      throw JobCodeException.of(e, position());
+      throw failure(e, context);
     }
+  }
+
+  private JobCodeException failure(Throwable thrown, Context context) throws IOException {
+    context.throwIfFailed();
+    return new JobCodeException(thrown, position());
   }
 
   /** Reading counts for 90% of the work, and the final sort for the rest. */
@@ -117,7 +127,8 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   public Counters counters() {
     counters.put(Counters.MAP_INPUT_RECORDS, inputRecords);
     counters.put(Counters.MAP_INPUT_BYTES, reader.bytesRead());
-    collector.countTo(counters);
+    counters.put(Counters.MAP_OUTPUT_RECORDS, sink.records());
+    counters.put(Counters.MAP_OUTPUT_BYTES, sink.bytes());
     long skipped = skippedRecords + reader.skippedRecords();
     if (skipped > 0) {
       counters.put(Counters.SKIPPED_RECORDS, skipped);
@@ -130,24 +141,18 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
 
   @Override
   public Optional<RecordPosition> position() {
-    return hasRecord ? Optional.of(new RecordPosition(reader.source(), reader.offsetBytes())) : Optional.empty();
+    return hasRecord && !sink.isBusy() ? Optional.of(new RecordPosition(reader.source(), reader.offsetBytes())) : Optional.empty();
   }
 
   /** The context that the mapper uses. */
-  private final class Context implements MapContext<K2, V2> {
-    @Override
-    public void emit(K2 key, V2 value) {
-      control.beat();
-      try {
-        collector.emit(key, value);
-      } catch (IOException e) {
-        throw new OutputException(e);
-      }
+  private final class Context extends CodeContext<K2, V2> implements MapContext<K2, V2> {
+    Context() {
+      super(control, counters);
     }
 
     @Override
-    public void count(String name, long delta) {
-      counters.merge(name, delta, Long::sum);
+    void write(K2 key, V2 value) throws IOException {
+      sink.emit(key, value);
     }
 
     @Override

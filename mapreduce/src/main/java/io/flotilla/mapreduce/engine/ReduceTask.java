@@ -2,8 +2,6 @@ package io.flotilla.mapreduce.engine;
 
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.Reducer;
-import io.flotilla.mapreduce.api.TaskContext;
-import io.flotilla.mapreduce.io.RecordOutput;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.MapOutput;
@@ -26,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +37,7 @@ import java.util.function.Predicate;
 /** One attempt of a reduce task (§3.1 of the paper, steps 5 and 6): fetch, merge, reduce, commit. */
 final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
   private static final double FETCHED = 0.3;
+  private static final int MAX_KEY_CHARACTERS = 200;
 
   private final TaskEnvironment environment;
   private final Job<?, ?, K2, V2, K3, V3> job;
@@ -49,12 +49,11 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
   private final Path scratch;
   private final Shuffle shuffle;
   private Optional<Groups<K2, V2>> groups = Optional.empty();
-  private Optional<RecordOutput<K3, V3>> output = Optional.empty();
+  private Optional<PairSink<K3, V3>> output = Optional.empty();
   private boolean hasKey;
   private int merges;
   private long totalRecords;
   private long inputGroups;
-  private long outputRecords;
 
   ReduceTask(TaskEnvironment environment, Job<?, ?, K2, V2, K3, V3> job, TaskWork.Reducing work, AttemptControl control)
       throws IOException {
@@ -65,7 +64,8 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
     this.badRecords = new HashSet<>(work.badRecords());
     this.order = new KeyBytes(job.order());
     this.scratch = environment.folder().scratch(work.id());
-    this.shuffle = new Shuffle(environment.folder(), environment.node(), work.id().task().number(), scratch, environment.settings().tls());
+    this.shuffle = new Shuffle(environment.folder(), environment.node(), work.id().task().number(), scratch, environment.settings().tls(),
+        environment.floor().get());
   }
 
   TaskOutcome run() throws IOException, InterruptedException, JobCodeException {
@@ -129,7 +129,7 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
 
   private FetchedSegment merge(List<FetchedSegment> segments) throws IOException {
     Path path = scratch.resolve("merged-" + merges++);
-    try (RecordCursor records = open(segments); SegmentFileWriter writer = new SegmentFileWriter(path)) {
+    try (RecordCursor records = open(segments); SegmentFileWriter writer = new SegmentFileWriter(path, environment.floor().get())) {
       while (records.next()) {
         writer.append(records);
         control.beat();
@@ -155,42 +155,49 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
 
   private void reduce(RecordCursor merged) throws IOException, JobCodeException {
     try (merged;
-        RecordOutput<K3, V3> written = RecordOutput.open(job.output(), work, environment.store())) {
+        PairSink<K3, V3> written = new FinalOutput<>(job.output(), work, environment)) {
       output = Optional.of(written);
-      Groups<K2, V2> found = new Groups<>(merged, order, job.keys(), job.values());
+      Groups<K2, V2> found = new Groups<>(merged, order, job.keys(), job.values(), control::beat);
       groups = Optional.of(found);
       reduceAll(found, written);
-      written.commit();
+      written.finish();
     }
   }
 
-  private void reduceAll(Groups<K2, V2> found, RecordOutput<K3, V3> written) throws IOException, JobCodeException {
+  private void reduceAll(Groups<K2, V2> found, PairSink<K3, V3> written) throws IOException, JobCodeException {
     Reducer<K2, V2, K3, V3> reducer = job.reducer();
-    Context context = new Context(written);
+    CodeContext<K3, V3> context = new CodeContext<>(control, counters) {
+      @Override
+      void write(K3 key, V3 value) throws IOException {
+        written.emit(key, value);
+      }
+    };
     while (found.next()) {
-      hasKey = true;
-      control.beat();
       inputGroups++;
       if (!badRecords.isEmpty() && badRecords.contains(positionOf(found))) {
-        counters.merge(Counters.SKIPPED_RECORDS, 1L, Long::sum);
+        counters.merge(Counters.SKIPPED_RECORDS, found.skipValues(), Long::sum);
       } else {
-        call(() -> reducer.reduce(found.key(), found.values(), context));
+        hasKey = true;
+        call(() -> reducer.reduce(found.key(), found.values(), context), context);
+        hasKey = false;
       }
     }
-    hasKey = false;
-    call(() -> reducer.finish(context));
+    call(() -> reducer.finish(context), context);
   }
 
   private interface JobCode {
     void run() throws Exception;
   }
 
-  private void call(JobCode code) throws IOException, JobCodeException {
+  private void call(JobCode code, CodeContext<K3, V3> context) throws IOException, JobCodeException {
     try {
       code.run();
     } catch (Throwable e) {   // any error, even a stack overflow, counts as a failure on this key
-      throw JobCodeException.of(e, position());
+      context.throwIfFailed();
+      groups.orElseThrow().throwIfFailed();
+      throw new JobCodeException(e, position());
     }
+    context.throwIfFailed();
   }
 
   @Override
@@ -206,43 +213,24 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
     counters.put(Counters.REDUCE_MERGES, (long) merges);
     counters.put(Counters.REDUCE_INPUT_GROUPS, inputGroups);
     counters.put(Counters.REDUCE_INPUT_RECORDS, groups.map(Groups::records).orElse(0L));
-    counters.put(Counters.REDUCE_OUTPUT_RECORDS, outputRecords);
-    counters.put(Counters.REDUCE_OUTPUT_BYTES, output.map(RecordOutput::bytesWritten).orElse(0L));
+    counters.put(Counters.REDUCE_OUTPUT_RECORDS, output.map(PairSink::records).orElse(0L));
+    counters.put(Counters.REDUCE_OUTPUT_BYTES, output.map(PairSink::bytes).orElse(0L));
     return new Counters(counters);
   }
 
   @Override
   public Optional<RecordPosition> position() {
-    return hasKey ? groups.map(this::positionOf) : Optional.empty();
+    return hasKey && !output.orElseThrow().isBusy() ? groups.map(this::positionOf) : Optional.empty();
   }
 
+  /** Keys with the same text differ by a hash. Otherwise they would be skipped together. */
   private RecordPosition positionOf(Groups<K2, V2> found) {
     K2 key = found.key();
-    return new RecordPosition(key instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : String.valueOf(key), 0);
-  }
-
-  /** The context that the reducer uses. */
-  private final class Context implements TaskContext<K3, V3> {
-    private final RecordOutput<K3, V3> written;
-
-    Context(RecordOutput<K3, V3> written) {
-      this.written = written;
-    }
-
-    @Override
-    public void emit(K3 key, V3 value) {
-      control.beat();
-      try {
-        written.write(key, value);
-      } catch (IOException e) {
-        throw new OutputException(e);
-      }
-      outputRecords++;
-    }
-
-    @Override
-    public void count(String name, long delta) {
-      counters.merge(name, delta, Long::sum);
-    }
+    String text = key instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : String.valueOf(key);
+    int[] start = text.codePoints().limit(MAX_KEY_CHARACTERS).toArray();
+    byte[] shown = new String(start, 0, start.length).getBytes(StandardCharsets.UTF_8);
+    boolean isExact = key instanceof Long || Arrays.equals(shown, 0, shown.length, found.keyArray(), 0, found.keyLength());
+    return new RecordPosition(new String(shown, StandardCharsets.UTF_8),
+        isExact ? 0 : KeyBytes.hash(found.keyArray(), 0, found.keyLength()) >>> 1);
   }
 }

@@ -6,6 +6,7 @@ import io.flotilla.mapreduce.io.UnreadableInputException;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.RecordPosition;
+import io.flotilla.mapreduce.job.TaskException;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.objects.ObjectException;
@@ -59,6 +60,7 @@ public final class TaskExecution {
       case JobCodeException e -> new TaskOutcome.Failed(e.getMessage(), e.position(), e.isLasting());
       case OversizedRecordException e -> new TaskOutcome.Failed(e.getMessage(), Optional.of(e.position()), true);
       case UnreadableInputException e -> failed(e.getMessage(), true);
+      case TaskException e -> failed(e.getMessage(), e.isLasting());
       case ObjectException e -> failed(e.getMessage(), e.isLasting());
       case UncheckedIOException e -> outcomeOf(e.getCause(), control);
       case NoSuchFileException e -> failed("file %s no longer exists".formatted(e.getFile()), true);

@@ -16,6 +16,8 @@ final class Boundaries {
   private static final int PLACES = 128;
   private static final int RECORDS_PER_PLACE = 100;
   private static final long PLACE_BYTES = 256 * 1024;
+  /** Each map task gets all boundaries. The start of a key is a valid boundary too. */
+  private static final int ALL_BOUNDARIES_BYTES = 512 * 1024;
 
   private Boundaries() {}
 
@@ -27,7 +29,8 @@ final class Boundaries {
     keys.sort(Arrays::compareUnsigned);
     List<byte[]> boundaries = new ArrayList<>();
     for (int partition = 1; partition < reducers; partition++) {
-      boundaries.add(keys.isEmpty() ? new byte[0] : keys.get((int) ((long) keys.size() * partition / reducers)));
+      byte[] key = keys.isEmpty() ? new byte[0] : keys.get((int) ((long) keys.size() * partition / reducers));
+      boundaries.add(Arrays.copyOf(key, Math.min(key.length, ALL_BOUNDARIES_BYTES / reducers)));
     }
     return boundaries;
   }
@@ -45,7 +48,7 @@ final class Boundaries {
         case InputRange.ObjectRange(var object, var canBeCut, var firstByte, var lengthBytes, _) ->
             places.addAll(spread(firstByte, lengthBytes, perRange,
                 (from, length) -> new InputRange.ObjectRange(object, canBeCut, from, length, Collections.emptySortedMap())));
-        case InputRange.KeyRange _, InputRange.TableRange _ -> places.add(ranges.get(i));
+        case InputRange.KeyRange _, InputRange.TableRange _, InputRange.IgnoredFiles _ -> places.add(ranges.get(i));
       }
     }
     return places;

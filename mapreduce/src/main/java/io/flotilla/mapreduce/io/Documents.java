@@ -59,6 +59,7 @@ final class Documents implements AutoCloseable {
           case InputRange.ObjectRange range -> current = Optional.of(open(range));
           case InputRange.KeyRange range -> items = store().scan(range.firstKey(), range.beforeKey());
           case InputRange.TableRange range -> open(range);
+          case InputRange.IgnoredFiles _ -> { }
         }
       }
     }

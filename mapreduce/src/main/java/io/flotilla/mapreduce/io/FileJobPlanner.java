@@ -1,6 +1,8 @@
 package io.flotilla.mapreduce.io;
 
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KeySizes;
+import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobPlanner;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,10 +41,11 @@ public final class FileJobPlanner implements JobPlanner {
   private final Optional<RecordStore> store;
   private final KeySizes sizes;
   private final JobObjects objects;
+  private final IntSupplier level;
 
   /** Creates a planner for jobs without objects. */
   public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes) {
-    this(settings, probe, store, sizes, NodeObjects.OFF);
+    this(settings, probe, store, sizes, NodeObjects.OFF, () -> Level.HIGHEST);
   }
 
   /**
@@ -50,8 +54,11 @@ public final class FileJobPlanner implements JobPlanner {
    * @param probe provides the properties of the jobs' classes
    * @param store for {@code kv:PREFIX}
    * @param sizes the sizes of the store's records
+   * @param level of this node's data folder
    */
-  public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes, JobObjects objects) {
+  public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes, JobObjects objects,
+      IntSupplier level) {
+    this.level = level;
     this.settings = settings;
     this.probe = probe;
     this.store = store;
@@ -65,9 +72,12 @@ public final class FileJobPlanner implements JobPlanner {
       int reducers = reducers(spec, slots);
       JobProbe.Traits traits = probe.traits(spec);
       outputOf(spec).requireAvailable();
-      List<InputSplit> splits = splits(spec, traits, slots);
-      ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots));
-      return new JobPlan(concat(splits, inObjects.byNodes()), reducers,
+      Leftovers leftovers = new Leftovers();
+      List<InputSplit> splits = splits(spec, traits, slots, leftovers);
+      ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots), leftovers);
+      List<InputSplit> all = concat(splits, inObjects.byNodes());
+      PlanLimits.checkTasks(all.size(), reducers);
+      return new JobPlan(level.getAsInt() >= InputRange.IgnoredFiles.LEVEL ? leftovers.countedIn(all) : all, reducers,
           traits.totalOrder() ? Boundaries.of(probe, spec, concat(splits, inObjects.asFiles()), reducers) : List.of());
     } catch (ObjectException e) {
       throw JobRefusedException.invalid(e.getMessage());
@@ -119,25 +129,19 @@ public final class FileJobPlanner implements JobPlanner {
     return settings.defaultReducers() > 0 ? settings.defaultReducers() : Math.clamp(slots, 1, JobSpec.MAX_REDUCERS);
   }
 
-  private List<InputSplit> splits(JobSpec spec, JobProbe.Traits traits, int slots) throws IOException, JobRefusedException {
+  private List<InputSplit> splits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers)
+      throws IOException, JobRefusedException {
     if (spec.input().isEmpty()) {
       throw JobRefusedException.invalid("a job needs an input: globs of absolute paths, or kv:PREFIX");
     }
     List<InputSplit> splits = new ArrayList<>();
-    List<String> globs = new ArrayList<>();
-    for (String input : spec.input()) {
-      Optional<String> prefix = RecordStore.prefixOf(input);
+    for (String input : StorePlaces.distinctInputs(spec)) {
       Optional<TablePlace> table = TablePlace.of(input);
-      if (prefix.isPresent()) {
-        splits.addAll(keySplits(prefix.get(), slots));
-      } else if (table.isPresent()) {
-        splits.addAll(tableSplits(table.get(), spec.output(), slots));
-      } else if (JobSpec.isPath(input)) {
-        globs.add(input);
-      }
+      splits.addAll(table.isPresent() ? tableSplits(table.get(), slots) : keySplits(RecordStore.prefixOf(input).orElseThrow(), slots));
     }
+    List<String> globs = spec.input().stream().filter(JobSpec::isPath).toList();
     if (!globs.isEmpty()) {
-      splits.addAll(fileSplits(Globs.find(globs), traits, Math.max(1, slots)));
+      splits.addAll(fileSplits(Globs.find(globs, leftovers), traits, Math.max(1, slots)));
     }
     return splits;
   }
@@ -157,21 +161,18 @@ public final class FileJobPlanner implements JobPlanner {
     }
   }
 
-  private ObjectSplits objectSplits(JobSpec spec, JobProbe.Traits traits, int slots) throws IOException, JobRefusedException {
+  private ObjectSplits objectSplits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers)
+      throws IOException, JobRefusedException {
     List<ObjectPlace> globs = spec.input().stream().flatMap(input -> ObjectPlace.of(input).stream()).toList();
-    return new ObjectSplits(new ObjectGlobs(objects).find(globs), traits.cutsFiles(), settings, slots);
+    return new ObjectSplits(new ObjectGlobs(objects, leftovers).find(globs), traits.cutsFiles(), settings, slots);
   }
 
   private static List<InputSplit> concat(List<InputSplit> first, List<InputSplit> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  private List<InputSplit> tableSplits(TablePlace input, String output, int slots) throws IOException, JobRefusedException {
+  private List<InputSplit> tableSplits(TablePlace input, int slots) throws IOException, JobRefusedException {
     requireStore().requireExisting(input);
-    if (TablePlace.of(output).filter(input::includes).isPresent()) {
-      throw JobRefusedException.invalid(
-          "the output \"%s\" must not be part of the input, because a repeated task would read it".formatted(output));
-    }
     return TableSplits.of(input, keySplits(input.keyPrefix(), slots));
   }
 

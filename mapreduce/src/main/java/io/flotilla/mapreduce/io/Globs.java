@@ -42,25 +42,26 @@ final class Globs {
    *
    * @throws JobRefusedException if a glob is malformed, relative or without a match, or if a file cannot be read
    */
-  static List<InputFile> find(List<String> globs) throws JobRefusedException {
+  static List<InputFile> find(List<String> globs, Leftovers leftovers) throws JobRefusedException {
     SortedMap<String, InputFile> files = new TreeMap<>();
     for (String glob : globs) {
-      SortedMap<String, InputFile> found = find(glob);
+      SortedMap<String, InputFile> found = find(glob, leftovers);
       if (found.isEmpty()) {
-        throw JobRefusedException.invalid("no file matches the input \"%s\"".formatted(glob));
+        throw JobRefusedException.invalid("no file matches the input \"%s\"%s".formatted(glob, leftovers.hint()));
       }
       files.putAll(found);
+      PlanLimits.checkFiles(files.size());
     }
-    return List.copyOf(files.values());
+    return onceEach(files.keySet().stream().map(Path::of).toList()).stream().map(Path::toString).sorted().map(files::get).toList();
   }
 
-  private static SortedMap<String, InputFile> find(String glob) throws JobRefusedException {
+  private static SortedMap<String, InputFile> find(String glob, Leftovers leftovers) throws JobRefusedException {
     if (!glob.startsWith("/")) {
       throw JobRefusedException.invalid("the input \"%s\" must be an absolute path that is the same on all nodes, or kv:PREFIX"
           .formatted(glob));
     }
     Path normal = pathOf(glob); // No path of a walk has doubled slashes, "." or "..".
-    return isPlain(normal.toString()) ? single(normal) : walk(normal.toString());
+    return isPlain(normal.toString()) ? single(normal) : walk(normal.toString(), leftovers);
   }
 
   private static boolean isPlain(String glob) {
@@ -78,14 +79,13 @@ final class Globs {
     return found;
   }
 
-  private static SortedMap<String, InputFile> walk(String glob) throws JobRefusedException {
+  private static SortedMap<String, InputFile> walk(String glob, Leftovers leftovers) throws JobRefusedException {
     Predicate<String> pattern = patternOf(glob, glob);
-    PathMatcher matcher = path -> pattern.test(path.toString());
+    PathMatcher matcher = path -> pattern.test(path.toString()) && !leftovers.ignores(glob, path.toString());
     Path root = root(glob);
     SortedMap<String, InputFile> found = new TreeMap<>();
     if (Files.isDirectory(root)) {
-      List<Path> matches = matches(root, matcher, depth(glob, root));
-      for (Path path : glob.contains("**") ? onceEach(matches) : matches) {
+      for (Path path : matches(root, matcher, depth(glob, root))) {
         add(path, found);
       }
     }
@@ -101,7 +101,7 @@ final class Globs {
     }
   }
 
-  /** A link such as {@code latest} leads to a folder that the walk may also reach by its own name. That name is preferred. */
+  /** A link such as {@code latest} leads to a folder that a glob may also reach by its own name. That name is preferred. */
   private static Collection<Path> onceEach(List<Path> files) {
     Map<Path, Path> byPlace = new HashMap<>();
     for (Path file : files.stream().sorted().toList()) {
@@ -144,7 +144,7 @@ final class Globs {
           if (!attributes.isDirectory() && matcher.matches(file)) {
             matches.add(file);
           }
-          return FileVisitResult.CONTINUE;
+          return matches.size() > PlanLimits.MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
         }
 
         // A folder without permission, or a broken link. If it matches, the later check reports the error.

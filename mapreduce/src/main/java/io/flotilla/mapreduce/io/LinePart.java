@@ -20,7 +20,14 @@ abstract class LinePart<K, V> implements RecordOutput<K, V> {
 
   @Override
   public final void write(K key, V value) throws IOException {
-    format.writeLine(key, value, lines);
+    int wholeBytes = lines.length();
+    try {
+      format.writeLine(key, value, lines);
+    } catch (RuntimeException e) { // The job's code may catch it and go on, so only whole lines must remain.
+      lines.clear();
+      lines.write(lines.array(), 0, wholeBytes);
+      throw e;
+    }
     if (lines.length() >= FLUSH_BYTES) {
       flush();
     }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /** Finds the objects that match globs, by the rules of {@link Globs}. A key that ends with a slash counts as a folder. */
-record ObjectGlobs(JobObjects objects) {
+record ObjectGlobs(JobObjects objects, Leftovers leftovers) {
   /** Each object costs a query and a read, which mostly wait for other nodes. */
   private static final int CONCURRENT_LOOKUPS = 16;
 
@@ -24,9 +24,10 @@ record ObjectGlobs(JobObjects objects) {
     for (ObjectPlace glob : globs) {
       List<ObjectPlace> matches = matchesOf(glob);
       if (matches.isEmpty()) {
-        throw JobRefusedException.invalid("no object matches the input \"%s\"".formatted(glob));
+        throw JobRefusedException.invalid("no object matches the input \"%s\"%s".formatted(glob, leftovers.hint()));
       }
       places.addAll(matches);
+      PlanLimits.checkFiles(places.size());
     }
     try {
       return places.stream().gather(Gatherers.mapConcurrent(CONCURRENT_LOOKUPS, this::layoutOf)).toList();
@@ -42,7 +43,8 @@ record ObjectGlobs(JobObjects objects) {
     }
     if (!glob.beforeWildcards().equals(glob)) {
       Predicate<String> pattern = Globs.patternOf("/" + glob.key(), glob.toString());
-      return objects.list(glob.beforeWildcards(), place -> !place.isFolder() && pattern.test("/" + place.key()), Integer.MAX_VALUE);
+      return objects.list(glob.beforeWildcards(), place -> !place.isFolder() && pattern.test("/" + place.key())
+          && !leftovers.ignores(glob.toString(), place.toString()), PlanLimits.MAX_FILES + 1);
     }
     if (objects.hasObjectsIn(glob)) {
       throw JobRefusedException.invalid("the input %s is a folder; name the objects in it, as in %s".formatted(glob, glob.resolve("*")));

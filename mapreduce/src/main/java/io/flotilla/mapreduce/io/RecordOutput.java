@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.api.OutputFormat;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TablePlace;
@@ -26,12 +27,14 @@ public interface RecordOutput<K, V> extends AutoCloseable {
   /**
    * Opens the output of an attempt.
    *
+   * @param maxValueBytes a larger value is not even sent to the store
    * @throws IOException if the output cannot be written, for example because the job has ended and its temporary folder is gone
    */
-  static <K, V> RecordOutput<K, V> open(OutputFormat<K, V> format, TaskWork work, Optional<RecordStore> store) throws IOException {
+  static <K, V> RecordOutput<K, V> open(OutputFormat<K, V> format, TaskWork work, Optional<RecordStore> store, DiskFloor floor,
+      int maxValueBytes) throws IOException {
     String output = work.spec().output();
     if (JobSpec.isPath(output)) {
-      return new FilePart<>(format, new OutputFolder(Path.of(output)), work.id());
+      return new FilePart<>(format, new OutputFolder(Path.of(output)), work.id(), floor);
     }
     RecordStore target = store.orElseThrow(() -> new IOException("the store cannot be reached from here"));
     Optional<ObjectPlace> folder = ObjectPlace.of(output);
@@ -40,8 +43,8 @@ public interface RecordOutput<K, V> extends AutoCloseable {
     }
     if (work instanceof TaskWork.TableWork(_, var submittedMillis)) {
       TablePlace place = TablePlace.of(output).orElseThrow();
-      return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis));
+      return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis), maxValueBytes);
     }
-    return StoreOutput.toKeys(format, RecordStore.prefixOf(output).orElseThrow(), target);
+    return StoreOutput.toKeys(format, RecordStore.prefixOf(output).orElseThrow(), target, maxValueBytes);
   }
 }

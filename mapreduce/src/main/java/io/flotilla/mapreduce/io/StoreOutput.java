@@ -7,6 +7,7 @@ import io.flotilla.kv.table.Mutated;
 import io.flotilla.kv.table.Table;
 import io.flotilla.mapreduce.api.ByteSink;
 import io.flotilla.mapreduce.api.OutputFormat;
+import io.flotilla.mapreduce.job.TaskException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -20,13 +21,17 @@ import java.util.concurrent.CompletionStage;
  */
 final class StoreOutput<K, V> implements RecordOutput<K, V> {
   private static final int MAX_PUTS_UNDER_WAY = 64;
+  /** The node keeps the values of these writes in its heap. */
+  private static final int MAX_BYTES_IN_PROGRESS = 2 << 20;
 
   private final OutputFormat<K, V> format;
   private final byte[] prefix;
   private final Target target;
+  private final int maxValueBytes;
   private final ByteSink sink = new ByteSink();
   private final Deque<Put> underWay = new ArrayDeque<>();
   private long bytesWritten;
+  private long bytesInProgress;
 
   /** Starts the write of one pair. Throws an {@link IllegalArgumentException} for an invalid key. */
   private interface Target {
@@ -38,27 +43,28 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
     void await() throws IOException;
   }
 
-  private record Put(CompletionStage<?> reply, Outcome outcome) {}
+  private record Put(CompletionStage<?> reply, int bytes, Outcome outcome) {}
 
-  private StoreOutput(OutputFormat<K, V> format, String prefix, Target target) {
+  private StoreOutput(OutputFormat<K, V> format, String prefix, int maxValueBytes, Target target) {
+    this.maxValueBytes = maxValueBytes;
     this.format = format;
     this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
     this.target = target;
   }
 
-  static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, String prefix, RecordStore store) {
-    return new StoreOutput<>(format, prefix, (text, value) -> {
+  static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, String prefix, RecordStore store, int maxValueBytes) {
+    return new StoreOutput<>(format, prefix, maxValueBytes, (text, value) -> {
       Key key = Key.of(text);
       CompletionStage<KvReply> reply = store.startPut(key, value);
-      return new Put(reply, () -> store.finishPut(key, reply));
+      return new Put(reply, value.length, () -> store.finishPut(key, reply));
     });
   }
 
   /** Sets the column in the row of each key. */
-  static <K, V> StoreOutput<K, V> toColumn(OutputFormat<K, V> format, Table table, String column, long timestampMicros) {
-    return new StoreOutput<>(format, "", (row, value) -> {
+  static <K, V> StoreOutput<K, V> toColumn(OutputFormat<K, V> format, Table table, String column, long timestampMicros, int maxValueBytes) {
+    return new StoreOutput<>(format, "", maxValueBytes, (row, value) -> {
       CompletionStage<Mutated> reply = table.mutate(row, Mutation.set(column, timestampMicros, value));
-      return new Put(reply, () -> RecordStore.get(reply));
+      return new Put(reply, value.length, () -> RecordStore.get(reply));
     });
   }
 
@@ -75,11 +81,15 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
   }
 
   private void put(String key, byte[] value) throws IOException {
-    if (underWay.size() == MAX_PUTS_UNDER_WAY) {
+    if (value.length > maxValueBytes) {
+      throw new TaskException("a value of the output has %d bytes, which exceeds flotilla.kv.max-value-size".formatted(value.length), true);
+    }
+    while (underWay.size() == MAX_PUTS_UNDER_WAY || bytesInProgress >= MAX_BYTES_IN_PROGRESS) {
       finishFirst();
     }
     try {
       underWay.add(target.start(key, value));
+      bytesInProgress += value.length;
     } catch (IllegalArgumentException e) {
       throw new IOException("the store does not accept a key of the output: " + e.getMessage(), e);
     }
@@ -87,7 +97,7 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   private void finishFirst() throws IOException {
     underWay.element().outcome.await();
-    underWay.remove();
+    bytesInProgress -= underWay.remove().bytes();
   }
 
   @Override

@@ -44,4 +44,10 @@ public sealed interface InputRange {
       bytesByNode = Collections.unmodifiableSortedMap(new TreeMap<>(bytesByNode));
     }
   }
+
+  /** Has no records. Its task reports the number as {@link Counters#IGNORED_FILES}. */
+  @Since(IgnoredFiles.LEVEL)
+  record IgnoredFiles(int count) implements InputRange {
+    public static final int LEVEL = 6;
+  }
 }

@@ -27,6 +27,12 @@ public record JobStatus(String id, JobSpec spec, State state, String coordinator
     badRecords = List.copyOf(badRecords);
   }
 
+  /** Leaves out the parts that a job's code can make large. */
+  public JobStatus withoutDetails() {
+    return new JobStatus(id, spec, state, coordinator, submittedMillis, endedMillis, map, reduce, counters.withoutOwn(), failure,
+        slowest, List.of());
+  }
+
   /**
    * Progress of the map or the reduce phase.
    *

@@ -26,6 +26,7 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   /** Number of missed heartbeats after which a worker or a coordinator is suspected to be dead. */
   private static final int SUSPECT_HEARTBEATS = 3;
   private static final int CHUNK_BYTES = 128 * 1024;
+  private static final int ENVELOPE_BYTES = 2048;
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
   /** What a child needs besides its heap. */
@@ -46,9 +47,10 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
    * @param maxLosses how often reduce tasks fail to fetch the output of one map task before the job fails
    * @param chunkBytes approximate size of the part of a plan in one change
    * @param backupAfterMillis how long a task has run at least when it gets a backup attempt
+   * @param maxMessageBytes what fits into one command of the log, and into one message between nodes
    */
   public record Scheduling(long suspectMillis, long workerTimeoutMillis, long adoptionMillis, int maxAttempts, int badRecordAttempts,
-      int maxLosses, int chunkBytes, long backupAfterMillis) {}
+      int maxLosses, int chunkBytes, long backupAfterMillis, int maxMessageBytes) {}
 
   public MapReduceSettings {
     if (minSplitBytes > maxSplitBytes) {
@@ -83,7 +85,7 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         reader.anyText("directory").isEmpty() ? "" : reader.path("directory").toAbsolutePath().toString(),
         reader.isAuto("slots") ? Optional.empty() : Optional.of(reader.integer("slots", 1, 1000)),
         heartbeatInterval,
-        scheduling(reader, heartbeatInterval),
+        scheduling(reader, heartbeatInterval, maxMessageBytes(SettingsReader.of(config))),
         reader.anyText("shuffle.host"),
         reader.anyText(reader.anyText("shuffle.bind-host").isEmpty() ? "shuffle.host" : "shuffle.bind-host"),
         reader.integer("shuffle.port", 0, SettingsReader.MAX_PORT),
@@ -91,7 +93,13 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         reader.size("child.heap", 8 * MIB, Long.MAX_VALUE));
   }
 
-  private static Scheduling scheduling(SettingsReader reader, Duration heartbeatInterval) {
+  private static int maxMessageBytes(SettingsReader reader) {
+    long commandBytes = reader.size("flotilla.raft.max-command-size", 1, 64 * MIB);
+    long frameBytes = reader.size("pekko.remote.artery.advanced.maximum-frame-size", 1, Integer.MAX_VALUE);
+    return (int) Math.min(commandBytes, frameBytes) - ENVELOPE_BYTES;
+  }
+
+  private static Scheduling scheduling(SettingsReader reader, Duration heartbeatInterval, int maxMessageBytes) {
     int maxAttempts = reader.integer("max-attempts", 1, 1000);
     return new Scheduling(
         heartbeatInterval.toMillis() * SUSPECT_HEARTBEATS,
@@ -100,8 +108,9 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         maxAttempts,
         reader.integer("bad-record-attempts", 0, maxAttempts),
         reader.integer("max-lost-outputs", 1, 1000),
-        CHUNK_BYTES,
-        reader.duration("backup.after", Duration.ZERO, Duration.ofDays(1)).toMillis());
+        Math.min(CHUNK_BYTES, maxMessageBytes),
+        reader.duration("backup.after", Duration.ZERO, Duration.ofDays(1)).toMillis(),
+        maxMessageBytes);
   }
 
   /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */

@@ -4,7 +4,7 @@ package io.flotilla.mapreduce.job;
  * The position of a record.
  *
  * @param source path of a file, {@code kv:KEY}, or in a reduce task the key as text
- * @param offsetBytes offset in the file; 0 for other sources
+ * @param offsetBytes offset in the file. For a key, a hash if its text is cut or ambiguous, and otherwise 0
  */
 public record RecordPosition(String source, long offsetBytes) implements Comparable<RecordPosition> {
   @Override

@@ -10,4 +10,10 @@ import java.util.Optional;
  */
 public record TaskProgress(double fraction, Counters counters, Optional<RecordPosition> at) {
   public static final TaskProgress NONE = new TaskProgress(0, Counters.NONE, Optional.empty());
+  private static final int BRIEF_COUNTER_BYTES = 1024;
+
+  /** For a worker's report, which holds the progress of all its slots. Large counters then show when their task is done. */
+  public TaskProgress inBrief() {
+    return new TaskProgress(fraction, counters.ownBytes() > BRIEF_COUNTER_BYTES ? counters.withoutOwn() : counters, Optional.empty());
+  }
 }

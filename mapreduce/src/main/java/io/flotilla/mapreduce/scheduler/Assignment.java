@@ -36,6 +36,8 @@ final class Assignment {
 
   /** How much longer than the median a straggler takes (§3.6 of the paper). */
   private static final int STRAGGLER_FACTOR = 2;
+  /** Comparing all idle tasks would make each choice slower, the more tasks a job has. */
+  private static final int COMPARED_REDUCE_TASKS = 64;
 
   private record Choice(TaskId task, String node, boolean isBackup) {}
 
@@ -85,16 +87,16 @@ final class Assignment {
     return running.map().isDone() ? idleReduce(job, running) : idleMap(job, running);
   }
 
-  private List<Integer> idleTasks(JobRecord job, Phase phase, PhaseRecord record) {
+  private IntStream idleTasks(JobRecord job, Phase phase, PhaseRecord record) {
     Set<Integer> taken = draft.attempts.values().stream().filter(attempt -> !attempt.cancelled()).map(attempt -> attempt.id().task())
         .filter(task -> task.jobId().equals(job.id()) && task.phase() == phase).map(TaskId::number)
         .collect(Collectors.toCollection(HashSet::new));
-    return IntStream.range(0, record.tasks()).filter(task -> !record.isDone(task) && !taken.contains(task)).boxed().toList();
+    return IntStream.range(0, record.tasks()).filter(task -> !record.isDone(task) && !taken.contains(task));
   }
 
   /** A slot never waits for local input. Without any, it gets the first idle task. */
   private Optional<Choice> idleMap(JobRecord job, Stage.Running running) {
-    List<Integer> idle = idleTasks(job, Phase.MAP, running.map());
+    List<Integer> idle = idleTasks(job, Phase.MAP, running.map()).boxed().toList();
     return idle.stream().findFirst()
         .map(first -> localMap(job, running, idle).orElseGet(() -> place(running, new TaskId(job.id(), Phase.MAP, first))));
   }
@@ -109,9 +111,17 @@ final class Assignment {
 
   /** Prefers the task with the largest input, because it takes longest. */
   private Optional<Choice> idleReduce(JobRecord job, Stage.Running running) {
-    return idleTasks(job, Phase.REDUCE, running.reduce()).stream().map(task -> new TaskId(job.id(), Phase.REDUCE, task))
-        .max(Comparator.comparingLong(task -> inputBytes(running, task).values().stream().mapToLong(bytes -> bytes).sum()))
-        .map(task -> place(running, task));
+    return idleTasks(job, Phase.REDUCE, running.reduce()).limit(COMPARED_REDUCE_TASKS)
+        .mapToObj(task -> Map.entry(task, partitionBytes(running.map(), task))).max(Map.Entry.comparingByValue())
+        .map(largest -> place(running, new TaskId(job.id(), Phase.REDUCE, largest.getKey())));
+  }
+
+  private static long partitionBytes(PhaseRecord map, int partition) {
+    long bytes = 0;
+    for (DoneTask done : map.done().values()) {
+      bytes += done.segmentBytes().get(partition);
+    }
+    return bytes;
   }
 
   /** Chooses a node for an attempt. Avoids the node where the task last failed or its output was lost, because it may have caused the problem. */
@@ -168,6 +178,11 @@ final class Assignment {
     draft.attemptCounts.put(task, counts.withStart(isRetry, choice.isBackup()));
     AttemptId id = new AttemptId(task, nextAttempt(draft.jobs().find(task.jobId()).orElseThrow()));
     TaskWork work = work(id);
+    Optional<String> excess = JobLimits.ofWork(draft, work);
+    if (excess.isPresent()) {
+      draft.decide(task.jobId(), JobResult.failed(excess.get()));
+      return;
+    }
     draft.attempts.put(id, new AttemptState(id, choice.node(), draft.now.millis(), choice.isBackup(), Optional.of(work),
         TaskProgress.NONE, false));
     draft.effect(new SchedulerEffect.Start(choice.node(), work, choice.isBackup()));

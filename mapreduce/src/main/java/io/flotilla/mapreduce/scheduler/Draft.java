@@ -74,6 +74,11 @@ final class Draft {
     effects.add(new SchedulerEffect.Append(change));
   }
 
+  /** For a change whose size depends on the job. If it is too large, the job fails instead. */
+  void changeOrFail(String jobId, JobChange change) {
+    JobLimits.ofChange(this, change).ifPresentOrElse(why -> decide(jobId, JobResult.failed(why)), () -> change(change));
+  }
+
   /** Whether workers may still report attempts that an earlier coordinator started. Starting those tasks now could run them twice. */
   boolean isAdopting() {
     return now.millis() - before.beganMillis() < settings.adoptionMillis() && !workers.keySet().containsAll(before.expected());
@@ -115,9 +120,15 @@ final class Draft {
 
   /** Records the first completion of a task and cancels its other attempts. */
   void taskDone(TaskId task, DoneTask how) {
+    Stage.Running job = (Stage.Running) jobs.find(task.jobId()).orElseThrow().stage();
+    Optional<String> excess = JobLimits.ofCounters(job, phase(task).orElseThrow(), how.counters());
+    if (excess.isPresent()) {
+      decide(task.jobId(), JobResult.failed(excess.get()));
+      return;
+    }
     AttemptCounts counts = attemptCounts(task);
     attemptCounts.remove(task);
-    change(new JobChange.TaskDone(task, how, counts.retries(), counts.backups()));
+    changeOrFail(task.jobId(), new JobChange.TaskDone(task, how, counts.retries(), counts.backups()));
     live(task).toList().forEach(this::cancel);
   }
 

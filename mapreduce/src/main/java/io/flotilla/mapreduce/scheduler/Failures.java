@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.scheduler;
 
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskId;
@@ -13,6 +14,8 @@ import java.util.Optional;
 final class Failures {
   /** Number of records that one task may skip. With more of them, the task fails. */
   private static final int MAX_BAD_RECORDS = 100;
+  /** The registry keeps the position and the error of each. */
+  private static final int MAX_BAD_RECORDS_OF_PHASE = 10_000;
 
   private Failures() {}
 
@@ -22,10 +25,10 @@ final class Failures {
       draft.decide(task.jobId(), JobResult.failed("%s failed on %s%s: %s".formatted(name(task), node, at(failed.at()), failed.reason())));
       return;
     }
-    draft.change(new JobChange.AttemptFailed(attempt, node, failed.reason(), failed.at()));
+    draft.changeOrFail(task.jobId(), new JobChange.AttemptFailed(attempt, node, failed.reason(), failed.at()));
     TaskFailure failure = failure(draft, task);
     Optional<RecordPosition> bad = failed.at().filter(position -> isBad(draft.settings, failure, position));
-    if (bad.isPresent()) {
+    if (bad.isPresent() && draft.phase(task).orElseThrow().badRecords() < MAX_BAD_RECORDS_OF_PHASE) {
       draft.change(new JobChange.RecordSkipped(task, bad.get()));
     } else if (failure.failures() >= draft.settings.maxAttempts()) {
       draft.decide(task.jobId(), JobResult.failed("%s failed %d times, last on %s%s: %s".formatted(name(task),
@@ -37,6 +40,24 @@ final class Failures {
     return settings.badRecordAttempts() > 0 && failure.badRecords().size() < MAX_BAD_RECORDS
         && !failure.badRecords().containsKey(position)
         && failure.failuresAt().getOrDefault(position, 0) >= settings.badRecordAttempts();
+  }
+
+  /** Returns why a finished job must fail. If its code fails on most records, the code is bad, and not the records. */
+  static Optional<String> ofSkippedRecords(PhaseRecord map, PhaseRecord reduce) {
+    // The counter also includes the oversized lines that a setting allows to skip.
+    long badInputs = Math.min(map.badRecords(), map.counters().get(Counters.SKIPPED_RECORDS));
+    return ofSkipped("mapper", map, badInputs, Counters.MAP_INPUT_RECORDS)
+        .or(() -> ofSkipped("reducer", reduce, reduce.counters().get(Counters.SKIPPED_RECORDS), Counters.REDUCE_INPUT_RECORDS));
+  }
+
+  private static Optional<String> ofSkipped(String code, PhaseRecord phase, long skipped, String inputCounter) {
+    long records = phase.counters().get(inputCounter);
+    if (2 * skipped <= records) {
+      return Optional.empty();
+    }
+    return phase.failures().values().stream().flatMap(failure -> failure.badRecords().entrySet().stream()).findFirst()
+        .map(bad -> "the %s failed on %d of %d records, and a job never skips more than half; first at %s: %s"
+            .formatted(code, skipped, records, bad.getKey(), bad.getValue()));
   }
 
   /**

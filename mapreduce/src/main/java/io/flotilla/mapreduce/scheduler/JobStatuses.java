@@ -1,6 +1,8 @@
 package io.flotilla.mapreduce.scheduler;
 
+import io.flotilla.codec.RecordCodec;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobStatus;
 import io.flotilla.mapreduce.job.JobStatus.PhaseStatus;
 import io.flotilla.mapreduce.job.JobStatus.SlowTask;
@@ -8,6 +10,7 @@ import io.flotilla.mapreduce.job.JobStatus.State;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskId.Phase;
 import io.flotilla.mapreduce.job.TaskProgress;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +20,26 @@ import java.util.stream.Stream;
 
 /** Converts jobs to the form that users see. */
 public final class JobStatuses {
+  private static final RecordCodec<JobStatus> CODEC = RecordCodec.of(JobStatus.class);
+
   private JobStatuses() {}
 
-  /** Returns all jobs, newest first. Their descriptions are shortened, so that the list fits into one message. */
+  /** The list for one message. Once half of the message is full, jobs lose their details. Once it is full, the list ends. */
+  static JobClient.JobReply listed(SchedulerState state, int maxBytes) {
+    List<JobStatus> listed = new ArrayList<>();
+    long bytes = 0;
+    for (JobStatus job : all(state)) {
+      JobStatus shown = bytes < maxBytes / 2 ? job : job.withoutDetails();
+      bytes += CODEC.encode(shown).length;
+      if (bytes > maxBytes) {
+        break;
+      }
+      listed.add(shown);
+    }
+    return new JobClient.JobReply.Listed(listed);
+  }
+
+  /** Returns all jobs, newest first. Their descriptions are shortened. */
   public static List<JobStatus> all(SchedulerState state) {
     return state.jobs().jobs().values().stream().filter(job -> !job.isRefused())
         .sorted(Comparator.comparingLong(job -> -job.number())).map(job -> of(state, job.inBrief())).toList();

@@ -49,6 +49,10 @@ public record PhaseRecord(int tasks, SortedMap<Integer, DoneTask> done, SortedMa
     return new Counters(sums);
   }
 
+  int badRecords() {
+    return failures.values().stream().mapToInt(failure -> failure.badRecords().size()).sum();
+  }
+
   PhaseRecord withDone(int task, DoneTask how, int moreRetries, int moreBackups) {
     SortedMap<Integer, DoneTask> more = new TreeMap<>(done);
     more.put(task, how);

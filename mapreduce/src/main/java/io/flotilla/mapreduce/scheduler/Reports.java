@@ -61,7 +61,7 @@ final class Reports {
     if (present.isEmpty()) {
       return;
     }
-    draft.change(new JobChange.MapsLost(present, true));
+    draft.changeOrFail(present.getFirst().task().jobId(), new JobChange.MapsLost(present, true));
     Failures.judgeLosses(draft, present, reason);
   }
 
@@ -117,7 +117,7 @@ final class Reports {
     List<AttemptId> lost = map.done().entrySet().stream().filter(task -> !draft.isAlive(task.getValue().site()))
         .map(task -> new AttemptId(new TaskId(job.id(), TaskId.Phase.MAP, task.getKey()), task.getValue().attempt())).toList();
     if (!lost.isEmpty()) {
-      draft.change(new JobChange.MapsLost(lost, false));
+      draft.changeOrFail(job.id(), new JobChange.MapsLost(lost, false));
     }
   }
 }

@@ -40,7 +40,7 @@ public final class Scheduler {
       case SchedulerInput.CancelRequested(var client, var jobId) -> onCancel(draft, client, jobId);
       case SchedulerInput.StatusRequested(var client, var jobId) -> answerWith(draft, client, jobId);
       case SchedulerInput.ListRequested(var client) ->
-          draft.effect(new SchedulerEffect.Reply(client, new JobReply.Listed(JobStatuses.all(draft.done().next()))));
+          draft.effect(new SchedulerEffect.Reply(client, JobStatuses.listed(draft.done().next(), settings.maxMessageBytes())));
       case SchedulerInput.Planned(var jobId, var plan) -> onPlanned(draft, jobId, plan);
       case SchedulerInput.OutputPrepared(var jobId) -> onOutputPrepared(draft, jobId);
       case SchedulerInput.Refused(var jobId, var reason, var why) -> onRefused(draft, jobId, reason, why);
@@ -64,7 +64,13 @@ public final class Scheduler {
 
   private static void onSubmit(Draft draft, SchedulerInput.SubmitRequested submit) {
     if (draft.jobs().findRequest(submit.requestId()).isEmpty()) {
-      draft.change(new JobChange.Submitted(submit.spec(), submit.requestId(), draft.now.wallMillis()));
+      JobChange submitted = new JobChange.Submitted(submit.spec(), submit.requestId(), draft.now.wallMillis());
+      Optional<String> excess = JobLimits.ofChange(draft, submitted);
+      if (excess.isPresent()) {
+        draft.effect(new SchedulerEffect.Reply(submit.client(), new JobReply.Invalid(excess.get())));
+        return;
+      }
+      draft.change(submitted);
     }
     JobRecord job = draft.jobs().findRequest(submit.requestId()).orElseThrow();
     draft.waiting.add(new Waiting.Submission(submit.client(), job.number(), draft.now.millis()));
@@ -98,10 +104,10 @@ public final class Scheduler {
     }
     int first = 0;
     for (List<InputSplit> chunk : chunks(draft.settings, jobId, plan.splits())) {
-      draft.change(new JobChange.SplitsAdded(jobId, first, chunk));
+      draft.changeOrFail(jobId, new JobChange.SplitsAdded(jobId, first, chunk));
       first += chunk.size();
     }
-    draft.change(new JobChange.PlanCompleted(jobId, plan.reducers(), plan.boundaries()));
+    draft.changeOrFail(jobId, new JobChange.PlanCompleted(jobId, plan.reducers(), plan.boundaries()));
   }
 
   /** Returns at least one chunk, possibly empty. The first chunk replaces any partial plan left by an earlier coordinator. */
@@ -162,17 +168,26 @@ public final class Scheduler {
   private static void advance(Draft draft, JobRecord job) {
     switch (job.stage()) {
       case Stage.Planning _ -> maybePlan(draft, job);
-      case Stage.Running(_, _, var reduce) when reduce.isDone() -> {
-        if (draft.busy.add(job.number())) {
-          draft.effect(new SchedulerEffect.CommitOutput(job.id(), job.spec()));
-        }
-      }
+      case Stage.Running(_, var map, var reduce) when reduce.isDone() -> maybeCommit(draft, job, map, reduce);
       case Stage.Running(_, var map, _) -> {
         Reports.reviveLostMaps(draft, job, map);
         maybePrepare(draft, job, map);
       }
       case Stage.Ending ending -> maybeEnd(draft, job, ending);
       case Stage.Ended _ -> { }
+    }
+  }
+
+  private static void maybeCommit(Draft draft, JobRecord job, PhaseRecord map, PhaseRecord reduce) {
+    if (draft.busy.contains(job.number())) {
+      return;
+    }
+    Optional<String> skipped = Failures.ofSkippedRecords(map, reduce);
+    if (skipped.isPresent()) {
+      draft.decide(job.id(), JobResult.failed(skipped.get()));
+    } else {
+      draft.busy.add(job.number());
+      draft.effect(new SchedulerEffect.CommitOutput(job.id(), job.spec()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.shuffle;
 
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import io.flotilla.mapreduce.sort.SegmentFile;
@@ -63,7 +64,7 @@ final class SegmentConnection implements AutoCloseable {
    *
    * @throws CorruptSegmentException if the checksum is wrong
    */
-  Answer fetch(MapOutput output, int partition, Path file) throws IOException {
+  Answer fetch(MapOutput output, int partition, Path file, DiskFloor floor) throws IOException {
     new SegmentProtocol.Request(output.attempt(), partition, output.secret()).writeTo(out);
     out.flush();
     if (in.readByte() == SegmentProtocol.GONE) {
@@ -81,6 +82,7 @@ final class SegmentConnection implements AutoCloseable {
         }
         crc.update(buffer, 0, count);
         left -= CarrierLimit.call(() -> {
+          floor.throwUnlessRoom(file, count);
           target.write(buffer, 0, count);
           return count;
         });

@@ -22,6 +22,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
@@ -158,18 +159,16 @@ public final class SegmentServer implements AutoCloseable {
       refuse(connection, "no output for this secret");
       return;
     }
-    SegmentFile file;
+    Path file;
+    SegmentFile.Segment segment;
     try {
-      file = SegmentFile.open(folder.mapOutput(request.mapAttempt()));
+      file = folder.mapOutput(request.mapAttempt());
+      segment = SegmentFile.segmentOf(file, request.partition());
     } catch (IOException | IllegalArgumentException e) {
       refuse(connection, "no output of %s: %s".formatted(request.mapAttempt(), e));
       return;
     }
-    if (request.partition() < 0 || request.partition() >= file.segments().size()) {
-      refuse(connection, "%s has no partition %d".formatted(request.mapAttempt(), request.partition()));
-      return;
-    }
-    send(file, file.segments().get(request.partition()), connection);
+    send(file, segment, connection);
   }
 
   private static void refuse(WritableByteChannel connection, String reason) throws IOException {
@@ -180,11 +179,11 @@ public final class SegmentServer implements AutoCloseable {
     writeFully(connection, ByteBuffer.wrap(bytes.toByteArray()));
   }
 
-  private static void send(SegmentFile file, SegmentFile.Segment segment, WritableByteChannel connection) throws IOException {
+  private static void send(Path file, SegmentFile.Segment segment, WritableByteChannel connection) throws IOException {
     ByteBuffer head = ByteBuffer.allocate(1 + 2 * Long.BYTES + Integer.BYTES);
     head.put(SegmentProtocol.FOUND).putLong(segment.lengthBytes()).putLong(segment.records()).putInt(segment.crc()).flip();
     writeFully(connection, head);
-    try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       long from = segment.offset();
       long end = from + segment.lengthBytes();
       while (from < end) {

@@ -1,7 +1,9 @@
 package io.flotilla.mapreduce.shuffle;
 
 import io.flotilla.mapreduce.io.WorkFolder;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
+import io.flotilla.mapreduce.job.TaskException;
 import io.flotilla.mapreduce.sort.SegmentFile;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
@@ -41,11 +43,13 @@ public final class Shuffle implements AutoCloseable {
   private final String node;
   private final int partition;
   private final Path scratch;
+  private final DiskFloor floor;
   private final Optional<TlsFiles> tls;
   private final Map<Integer, FetchedSegment> fetched = new ConcurrentHashMap<>();
   private final SortedMap<Integer, String> lost = new ConcurrentSkipListMap<>();
   private final AtomicLong remoteBytes = new AtomicLong();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile Optional<TaskException> noRoom = Optional.empty();
 
   /**
    * Creates a shuffle for one reduce attempt.
@@ -53,7 +57,8 @@ public final class Shuffle implements AutoCloseable {
    * @param node id of this node
    * @param scratch folder for fetched segments
    */
-  public Shuffle(WorkFolder folder, String node, int partition, Path scratch, Optional<TlsSettings> tls) {
+  public Shuffle(WorkFolder folder, String node, int partition, Path scratch, Optional<TlsSettings> tls, DiskFloor floor) {
+    this.floor = floor;
     this.tls = tls.map(TlsSettings::withoutKey).map(TlsFiles::new); // Only the server has a key, because users' code runs beside this client.
     this.folder = folder;
     this.node = node;
@@ -65,8 +70,9 @@ public final class Shuffle implements AutoCloseable {
    * Fetches all segments.
    *
    * @param beat called regularly while waiting. If it throws an exception, the shuffle ends
+   * @throws TaskException if this node's disk has no room. The map output is not lost then
    */
-  public void fetch(List<MapOutput> outputs, Runnable beat) throws InterruptedException {
+  public void fetch(List<MapOutput> outputs, Runnable beat) throws InterruptedException, TaskException {
     SortedMap<String, List<MapOutput>> remote = new TreeMap<>();
     for (MapOutput output : outputs) {
       if (output.node().equals(node)) {
@@ -77,6 +83,9 @@ public final class Shuffle implements AutoCloseable {
       }
     }
     fetchRemote(remote, beat);
+    if (noRoom.isPresent()) {
+      throw noRoom.get();
+    }
   }
 
   /** Returns the fetched segments in the order of their map tasks. */
@@ -106,9 +115,9 @@ public final class Shuffle implements AutoCloseable {
 
   private void openLocal(MapOutput output) {
     try {
-      SegmentFile file = SegmentFile.open(folder.mapOutput(output.attempt()));
-      fetched.put(output.attempt().task().number(), new FetchedSegment(file.path(), file.segments().get(partition)));
-    } catch (IOException | IndexOutOfBoundsException e) {
+      Path file = folder.mapOutput(output.attempt());
+      fetched.put(output.attempt().task().number(), new FetchedSegment(file, SegmentFile.segmentOf(file, partition)));
+    } catch (IOException e) {
       lost.put(output.attempt().task().number(), "this node no longer has the output of %s: %s".formatted(output.attempt(), e));
     }
   }
@@ -159,6 +168,9 @@ public final class Shuffle implements AutoCloseable {
           take(connection, wanted.element());
           wanted.remove();
         }
+      } catch (TaskException e) {
+        noRoom = Optional.of(e);
+        return;
       } catch (IOException e) {
         fault = e.toString();
         failures = wanted.size() < before ? 1 : failures + 1;
@@ -175,7 +187,7 @@ public final class Shuffle implements AutoCloseable {
 
   private void take(SegmentConnection connection, MapOutput output) throws IOException {
     int mapTask = output.attempt().task().number();
-    switch (connection.fetch(output, partition, scratch.resolve("fetched-" + mapTask))) {
+    switch (connection.fetch(output, partition, scratch.resolve("fetched-" + mapTask), floor)) {
       case SegmentConnection.Answer.Fetched(var segment) -> {
         remoteBytes.addAndGet(segment.segment().lengthBytes());
         fetched.put(mapTask, segment);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /** Groups consecutive records whose keys compare as equal. Each group has a key, and values that can be read once. */
 public final class Groups<K, V> {
@@ -12,15 +13,20 @@ public final class Groups<K, V> {
   private final KeyBytes order;
   private final Codec<K> keys;
   private final Codec<V> values;
+  private final Runnable beat;
   private final Values iterator = new Values();
   private byte[] key = new byte[64];
   private int keyLength;
   private long records;
+  /** Kept, because the code that reads the values may catch it. */
+  private Optional<IOException> failure = Optional.empty();
   /** Whether the cursor is at a record that has not been returned yet, and whether this record belongs to the current group. */
   private boolean pending;
   private boolean ofThisGroup;
 
-  public Groups(RecordCursor cursor, KeyBytes order, Codec<K> keys, Codec<V> values) throws IOException {
+  /** {@code beat} runs for each record. */
+  public Groups(RecordCursor cursor, KeyBytes order, Codec<K> keys, Codec<V> values, Runnable beat) throws IOException {
+    this.beat = beat;
     this.cursor = cursor;
     this.order = order;
     this.keys = keys;
@@ -30,9 +36,8 @@ public final class Groups<K, V> {
 
   /** Moves to the next key, and skips unread values of the current one. Returns false if there is none. */
   public boolean next() throws IOException {
-    while (ofThisGroup) {
-      advance();
-    }
+    throwIfFailed();
+    skipValues();
     iterator.given = false;
     if (!pending) {
       return false;
@@ -45,6 +50,22 @@ public final class Groups<K, V> {
     System.arraycopy(cursor.array, cursor.keyFrom, key, 0, keyLength);
     ofThisGroup = true;
     return true;
+  }
+
+  /** Moves past the remaining values of the key, and returns their number. */
+  public long skipValues() throws IOException {
+    long before = records;
+    while (ofThisGroup) {
+      advance();
+    }
+    return records - before;
+  }
+
+  /** Throws if a value could not be read. */
+  public void throwIfFailed() throws IOException {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 
   /** Decodes the key. If different keys compare as equal, this is the first one of the group. */
@@ -70,6 +91,7 @@ public final class Groups<K, V> {
   }
 
   private void advance() throws IOException {
+    beat.run();
     records++;
     pending = cursor.next();
     ofThisGroup = pending
@@ -87,6 +109,7 @@ public final class Groups<K, V> {
         try {
           advance();
         } catch (IOException e) {
+          failure = Optional.of(e);
           throw new UncheckedIOException(e);
         }
       }

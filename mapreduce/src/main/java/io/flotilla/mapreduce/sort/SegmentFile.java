@@ -1,6 +1,5 @@
 package io.flotilla.mapreduce.sort;
 
-import io.flotilla.codec.RecordCodec;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -9,40 +8,36 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A file of sorted records, with one segment for each partition: {@code segment… | index | checksum of the index, length of the index}.
+ * A file of sorted records, with one segment for each partition: {@code segment… | index}. The index has an entry of fixed
+ * size for each segment, from the last one to the first. So finding a segment takes one read, however many there are.
  * {@link SegmentFileWriter} writes the file.
  */
 public record SegmentFile(Path path, List<Segment> segments) {
-  private static final RecordCodec<Index> CODEC = RecordCodec.of(Index.class);
-  private static final int TRAILER_BYTES = 2 * Integer.BYTES;
+  /** A {@link Segment}, and the checksum of the entry. */
+  private static final int ENTRY_BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;
 
   /** The position of one partition's records. */
   public record Segment(long offset, long lengthBytes, long records, int crc) {}
-
-  private record Index(List<Segment> segments) {}
 
   public SegmentFile {
     segments = List.copyOf(segments);
   }
 
   /**
-   * Reads the index of a file.
+   * Finds one segment of a file.
    *
-   * @throws CorruptSegmentException if it is damaged
+   * @throws CorruptSegmentException if the index is damaged, or has no such partition
    */
-  public static SegmentFile open(Path path) throws IOException {
+  public static Segment segmentOf(Path path, int partition) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-      long indexEnd = file.length() - TRAILER_BYTES;
-      requireSound(indexEnd > 0, path);
-      file.seek(indexEnd);
-      int crc = file.readInt();
-      int indexBytes = file.readInt();
-      requireSound(indexBytes > 0 && indexBytes <= indexEnd, path);
-      byte[] index = new byte[indexBytes];
-      file.seek(indexEnd - indexBytes);
-      file.readFully(index);
-      requireSound(crcOf(index) == crc, path);
-      return new SegmentFile(path, CODEC.decode(index).segments());
+      long position = file.length() - (partition + 1L) * ENTRY_BYTES;
+      requireSound(partition >= 0 && position >= 0, path, partition);
+      ByteBuffer entry = ByteBuffer.allocate(ENTRY_BYTES);
+      file.seek(position);
+      file.readFully(entry.array());
+      Segment segment = new Segment(entry.getLong(), entry.getLong(), entry.getLong(), entry.getInt());
+      requireSound(entry.rewind().equals(entryOf(segment, partition)), path, partition);
+      return segment;
     }
   }
 
@@ -51,19 +46,25 @@ public record SegmentFile(Path path, List<Segment> segments) {
   }
 
   static ByteBuffer encodeIndex(List<Segment> segments) {
-    byte[] index = CODEC.encode(new Index(segments));
-    return ByteBuffer.allocate(index.length + TRAILER_BYTES).put(index).putInt(crcOf(index)).putInt(index.length).flip();
+    ByteBuffer index = ByteBuffer.allocate(segments.size() * ENTRY_BYTES);
+    for (int partition = segments.size() - 1; partition >= 0; partition--) {
+      index.put(entryOf(segments.get(partition), partition));
+    }
+    return index.flip();
   }
 
-  private static int crcOf(byte[] bytes) {
+  /** The checksum includes the partition. Otherwise a truncated file could give the entry of another one. */
+  private static ByteBuffer entryOf(Segment segment, int partition) {
+    ByteBuffer entry = ByteBuffer.allocate(ENTRY_BYTES)
+        .putLong(segment.offset()).putLong(segment.lengthBytes()).putLong(segment.records()).putInt(segment.crc());
     CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
+    crc.update(entry.array());
+    return entry.putInt((int) crc.getValue() ^ partition).flip();
   }
 
-  private static void requireSound(boolean sound, Path path) throws CorruptSegmentException {
+  private static void requireSound(boolean sound, Path path, int partition) throws CorruptSegmentException {
     if (!sound) {
-      throw new CorruptSegmentException(path + ": its index is damaged");
+      throw new CorruptSegmentException(path + ": its index is damaged, or has no partition " + partition);
     }
   }
 }

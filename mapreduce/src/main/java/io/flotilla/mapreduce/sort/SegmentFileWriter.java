@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.sort;
 
+import io.flotilla.mapreduce.job.DiskFloor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,6 +21,7 @@ public final class SegmentFileWriter implements AutoCloseable {
 
   private final Path path;
   private final Path temporary;
+  private final DiskFloor floor;
   private final FileChannel channel;
   private final byte[] buffer = new byte[BUFFER_BYTES];
   private final List<SegmentFile.Segment> segments = new ArrayList<>();
@@ -29,7 +31,8 @@ public final class SegmentFileWriter implements AutoCloseable {
   private long segmentBytes;
   private long segmentRecords;
 
-  public SegmentFileWriter(Path path) throws IOException {
+  public SegmentFileWriter(Path path, DiskFloor floor) throws IOException {
+    this.floor = floor;
     this.path = path;
     this.temporary = path.resolveSibling(path.getFileName() + ".tmp");
     this.channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
@@ -102,6 +105,7 @@ public final class SegmentFileWriter implements AutoCloseable {
 
   private void write(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
+      floor.throwUnlessRoom(temporary, bytes.remaining());
       channel.write(bytes);
     }
   }

@@ -7,6 +7,6 @@
  * reads one segment, and a {@link io.flotilla.mapreduce.sort.MergeCursor} merges several cursors. {@link io.flotilla.mapreduce.sort.Groups}
  * combines records with equal keys.
  *
- * <p>This package does not depend on tasks, jobs or the network.
+ * <p>This package does not depend on the scheduler or the network.
  */
 package io.flotilla.mapreduce.sort;

@@ -8,6 +8,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobProbe;
@@ -51,8 +52,8 @@ class ChildMessageTest {
         new ChildMessage.Begin(TestSettings.with(), "n1", "/data"),
         new ChildMessage.Ready(),
         new ChildMessage.Exiting(Optional.of(POSITION)),
-        new ChildMessage.Run(new TaskWork.MapWork(MAP, SPEC, split, 3, List.of(), List.of(POSITION))),
-        new ChildMessage.Run(new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7, "")), List.of())),
+        new ChildMessage.Run(DiskFloor.NONE, new TaskWork.MapWork(MAP, SPEC, split, 3, List.of(), List.of(POSITION))),
+        new ChildMessage.Run(DiskFloor.NONE, new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7, "")), List.of())),
         new ChildMessage.Advanced(new TaskProgress(0.25, COUNTERS, Optional.of(POSITION))),
         new ChildMessage.Ended(new TaskOutcome.MapDone(COUNTERS, List.of(1L, 0L))),
         new ChildMessage.Ended(new TaskOutcome.ReduceDone(Counters.NONE)),
@@ -88,7 +89,7 @@ class ChildMessageTest {
   void byteArraysAreReadBackAsTheyWereSent() throws IOException {
     byte[] key = {0, -1, 9};
     InputSplit split = new InputSplit(List.of());
-    assertThat(reader(bytes(new ChildMessage.Run(new TaskWork.MapWork(MAP, SPEC, split, 2, List.of(key), List.of())))).read())
+    assertThat(reader(bytes(new ChildMessage.Run(DiskFloor.NONE, new TaskWork.MapWork(MAP, SPEC, split, 2, List.of(key), List.of())))).read())
         .isInstanceOfSatisfying(ChildMessage.Run.class, run ->
             assertThat(((TaskWork.MapWork) run.work()).boundaries()).containsExactly(key));
     assertThat(reader(bytes(new ChildMessage.Sampled(List.of(key)))).read())

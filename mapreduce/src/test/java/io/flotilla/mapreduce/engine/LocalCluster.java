@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.engine;
 
+import io.flotilla.codec.Level;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.io.FileJobPlanner;
 import io.flotilla.mapreduce.io.MemoryObjects;
@@ -8,6 +9,7 @@ import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.JobRefusedException;
@@ -48,11 +50,11 @@ public final class LocalCluster implements AutoCloseable {
       TaskExecution.JobLoader loader) throws IOException {
     this.slotsPerNode = slotsPerNode;
     Optional<RecordStore> store = Optional.of(new RecordStore(memory, objects));
-    this.planner = new FileJobPlanner(settings, new LocalJobProbe(settings, store, loader), store, memory, objects);
+    this.planner = new FileJobPlanner(settings, new LocalJobProbe(settings, store, loader), store, memory, objects, () -> Level.HIGHEST);
     for (int node = 0; node < nodeCount; node++) {
       WorkFolder work = new WorkFolder(folder.resolve("n" + node));
       work.clear();
-      nodes.add(new Node(work, new TaskExecution(new TaskEnvironment(settings, "n" + node, work, store), loader),
+      nodes.add(new Node(work, new TaskExecution(new TaskEnvironment(settings, "n" + node, work, store, () -> DiskFloor.NONE), loader),
           SegmentServer.start(work, "127.0.0.1", 0, Optional.empty())));
     }
   }

@@ -12,6 +12,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.mapreduce.io.SlowStore;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobProbe;
@@ -88,7 +89,7 @@ class NodeTaskRunnerTest {
     Config config = ConfigFactory.parseString(settings
         + ", flotilla.mapreduce { child.heap = 32 MiB, sort-buffer = 2 MiB, max-record-size = 1 MiB }").withFallback(ConfigFactory.load());
     TaskEnvironment environment =
-        new TaskEnvironment(MapReduceSettings.from(config), "n1", new WorkFolder(folder.resolve("work")), Optional.empty());
+        new TaskEnvironment(MapReduceSettings.from(config), "n1", new WorkFolder(folder.resolve("work")), Optional.empty(), () -> DiskFloor.NONE);
     try {
       return new NodeTaskRunner(store, environment, folder.resolve("node"));
     } catch (IOException e) {

@@ -1,7 +1,10 @@
 package io.flotilla.mapreduce.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.mapreduce.api.ByteSink;
+import io.flotilla.mapreduce.api.Codec;
 import io.flotilla.mapreduce.api.Combiner;
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.KeyOrder;
@@ -13,6 +16,7 @@ import io.flotilla.mapreduce.io.OutputFolder;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobSpec;
@@ -23,11 +27,13 @@ import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.job.TestSettings;
+import io.flotilla.mapreduce.shuffle.SegmentServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +49,7 @@ class TaskExecutionTest {
   private Path folder;
   private Path input;
   private WorkFolder work;
+  private DiskFloor floor = DiskFloor.NONE;
   private TaskExecution execution;
 
   @BeforeEach
@@ -96,6 +103,63 @@ class TaskExecutionTest {
     }), List.of());
     assertThat(failed.reason()).contains(reason);
     assertThat(failed.lasting()).isEqualTo(lasting);
+  }
+
+  @Test
+  void binaryKeysWithTheSameTextAreNotSkippedTogether() throws Exception {
+    start(new LineCount() {
+      private int groups;
+
+      @Override
+      public Codec<String> keys() {
+        return new Codec<>() {
+          @Override
+          public void encode(String line, ByteSink sink) {
+            sink.writeText(line);
+          }
+
+          @Override
+          public String decode(byte[] bytes, int from, int length) {
+            return "\ufffd";
+          }
+        };
+      }
+
+      @Override
+      public Reducer<String, Long, String, Long> reducer() {
+        return (key, _, context) -> context.emit(key, 1L / groups++);
+      }
+    });
+    run(mapWork(1, List.of()));
+    TaskOutcome.Failed failed = (TaskOutcome.Failed) run(reduceWork(1, List.of()));
+    run(reduceWork(2, failed.at().stream().toList()));
+    assertThat(Files.readAllLines(part())).hasSize(2);
+  }
+
+  @Test
+  void aPairThatCannotBeFormattedLeavesNoPartOfALine() throws Exception {
+    start(reducing((key, _, context) -> {
+      assertThatThrownBy(() -> context.emit("half", null)).isInstanceOf(NullPointerException.class);
+      context.emit(key, 1L);
+    }));
+    run(mapWork(1, List.of()));
+    run(reduceWork(1, List.of()));
+    assertThat(Files.readAllLines(part())).containsExactly("one\t1", "three\t1", "two\t1");
+  }
+
+  @Test
+  void noStepOfAJobTakesTheSpaceOfTheStore() throws Exception {
+    map(new LineCount(), List.of());
+    floor = new DiskFloor(folder.toString(), Long.MAX_VALUE);
+    try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, Optional.empty())) {
+      MapOutput remote = new MapOutput(id(TaskId.Phase.MAP, 1), "there", "127.0.0.1", server.port(), MapOutput.secretOf("job", server.secret()));
+      Map.of("output.tmp", mapWork(2, List.of()), "part-r-00000", reduceWork(1, List.of()),
+          "fetched-0", new TaskWork.ReduceWork(id(TaskId.Phase.REDUCE, 2), spec(), List.of(remote), List.of())).forEach((file, task) -> {
+            TaskOutcome.Failed failed = (TaskOutcome.Failed) run(task);
+            assertThat(failed).isEqualTo(new TaskOutcome.Failed(failed.reason(), Optional.empty(), false));
+            assertThat(failed.reason()).contains("no room", file);
+          });
+    }
   }
 
   @Test
@@ -258,7 +322,7 @@ class TaskExecutionTest {
   }
 
   private TaskEnvironment environment(String... settings) {
-    return new TaskEnvironment(TestSettings.with(settings), "here", work, Optional.empty());
+    return new TaskEnvironment(TestSettings.with(settings), "here", work, Optional.empty(), () -> floor);
   }
 
   private TaskOutcome run(TaskWork task) {

@@ -76,7 +76,7 @@ class FileJobPlannerTest {
       "in/\\[odd].txt    | [odd].txt",
       "**/e.txt          | e.txt"})
   void aGlobMatchesFiles(String glob, String names) throws Exception {
-    List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob));
+    List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob), new Leftovers());
     assertThat(files.stream().map(file -> Path.of(file.path()).getFileName().toString())).containsExactly(names.split(" "));
   }
 
@@ -100,16 +100,16 @@ class FileJobPlannerTest {
 
   @Test
   void aFolderThatALinkAlsoLeadsToIsReadOnce() throws Exception {
-    List<Globs.InputFile> before = Globs.find(List.of(folder + "/in/**/*.txt"));
-    Files.createSymbolicLink(folder.resolve("in/a-link"), Path.of(Globs.find(List.of(folder + "/in/*/d.txt")).getFirst().path()).getParent());
+    List<Globs.InputFile> before = Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers());
+    Files.createSymbolicLink(folder.resolve("in/a-link"), Path.of(Globs.find(List.of(folder + "/in/*/d.txt"), new Leftovers()).getFirst().path()).getParent());
 
-    assertThat(Globs.find(List.of(folder + "/in/**/*.txt"))).extracting(file -> Path.of(file.path()).getFileName())
+    assertThat(Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers())).extracting(file -> Path.of(file.path()).getFileName())
         .containsExactlyInAnyOrderElementsOf(before.stream().map(file -> Path.of(file.path()).getFileName()).toList());
   }
 
   @Test
   void aFileThatSeveralGlobsMatchIsReadOnce() throws Exception {
-    assertThat(Globs.find(List.of(folder + "/in/a*", folder + "/in/*.txt", folder + "/in/a.txt"))).hasSize(3);
+    assertThat(Globs.find(List.of(folder + "/in/a*", folder + "/in/*.txt", folder + "/in/a.txt"), new Leftovers())).hasSize(3);
   }
 
   @ParameterizedTest(name = "{0} of {1} to {2}, {3} reducers, {4}: {6}")

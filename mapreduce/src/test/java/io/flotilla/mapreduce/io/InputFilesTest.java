@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,31 @@ class InputFilesTest {
 
     assertThatThrownBy(() -> linesOf(archive)).hasMessageContainingAll(archive.toString(), "tar archive");
     assertThatThrownBy(() -> linesOf(INPUTS.resolve("text.zip"))).isInstanceOf(JobRefusedException.class).hasMessageContainingAll("text.zip", "zip archive");
+  }
+
+  /** The libraries of Hadoop and ORC have written these files. */
+  @ParameterizedTest
+  @CsvSource({"hadoop.deflate, zlib", "hadoop.snappy, snappy or lz4", "hadoop.lz4, snappy or lz4", "hadoop.seq, SequenceFile", "hadoop.orc, ORC"})
+  void theFormatsOfHadoopAreRefusedByName(String name, String kind) {
+    assertThatThrownBy(() -> linesOf(INPUTS.resolve(name))).isInstanceOf(JobRefusedException.class).hasMessageContainingAll(name, kind);
+  }
+
+  @Test
+  void unknownBinaryFilesAreRefused() throws IOException {
+    Random random = new Random(1);
+    byte[] noise = new byte[1_000];
+    for (int run = 0; run < 100; run++) {
+      random.nextBytes(noise);
+      Path file = Files.write(folder.resolve("noise"), noise);
+      assertThatThrownBy(() -> linesOf(file)).hasMessageContaining(file + " is ");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ORCL\001Oracle", "SEQ\001name\001size", "x\001y", "x^2", "\033[1mbold\033[0m \033[1mbold\033[0m",
+      "one\004two\005three\004four\005five", "name\000another name\000"})
+  void textMayHaveControlCharacters(String line) throws Exception {
+    assertThat(linesOf(Files.writeString(folder.resolve("text"), line))).containsExactly(line);
   }
 
   @Test

@@ -85,7 +85,7 @@ class ObjectInputTest {
       "in/deep/a\\[*    | in/deep/a[1].txt"})
   void globsWorkAsInTheShell(String glob, String keys) throws Exception {
     ObjectPlace place = new ObjectPlace("b", glob);
-    assertThat(new ObjectGlobs(cluster.objects()).find(List.of(place, place)))
+    assertThat(new ObjectGlobs(cluster.objects(), new Leftovers()).find(List.of(place, place)))
         .map(layout -> layout.object().place().key()).containsExactly(keys.split(" "));
   }
 

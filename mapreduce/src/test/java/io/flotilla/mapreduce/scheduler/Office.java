@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 
 /** One scheduler with simulated workers. Time advances only through {@link #pass}. */
 final class Office {
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 2, 4, 400, 5_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 2, 4, 400, 5_000, 2_000_000);
 
   /** Attempts in progress by node, in the order in which they were started. */
   final Map<AttemptId, String> running = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ final class World {
     static final Faults NONE = new Faults(0, 0, 0, 0, false, false, false, false);
   }
 
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 2, 50, 200, 5_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 2, 50, 200, 5_000, 2_000_000);
 
   private static final long HEARTBEAT_MILLIS = 500;
   private static final long TICK_MILLIS = 250;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.sort.RecordCursor;
@@ -85,7 +86,7 @@ class ShuffleTest {
   void outputOfTheSameNodeIsNotSentOverTheNetwork() throws Exception {
     MapOutput written = write(0, 10, 5);
     MapOutput own = new MapOutput(written.attempt(), "here", "127.0.0.1", 1, "");
-    try (Shuffle shuffle = new Shuffle(remote, "here", 1, folder, Optional.empty())) {
+    try (Shuffle shuffle = new Shuffle(remote, "here", 1, folder, Optional.empty(), DiskFloor.NONE)) {
       shuffle.fetch(List.of(own), () -> {});
       assertThat(shuffle.segments()).hasSize(1);
       assertThat(shuffle.remoteBytes()).isZero();
@@ -162,14 +163,14 @@ class ShuffleTest {
   }
 
   private Shuffle shuffle() {
-    return new Shuffle(new WorkFolder(folder.resolve("local")), "here", 1, folder, Optional.empty());
+    return new Shuffle(new WorkFolder(folder.resolve("local")), "here", 1, folder, Optional.empty(), DiskFloor.NONE);
   }
 
   private MapOutput write(int task, int valueBytes, int records) {
     AttemptId attempt = attempt("job", task);
     try {
       remote.scratch(attempt);
-      try (SegmentFileWriter writer = new SegmentFileWriter(remote.mapOutput(attempt))) {
+      try (SegmentFileWriter writer = new SegmentFileWriter(remote.mapOutput(attempt), DiskFloor.NONE)) {
         for (int partition = 0; partition < PARTITIONS; partition++) {
           for (int i = 0; i < records; i++) {
             writer.append(new byte[] {(byte) i}, 0, 1, new byte[valueBytes], 0, valueBytes);

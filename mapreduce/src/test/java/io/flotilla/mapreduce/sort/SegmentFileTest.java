@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.mapreduce.api.Codecs;
 import io.flotilla.mapreduce.api.KeyOrder;
+import io.flotilla.mapreduce.job.DiskFloor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class SegmentFileTest {
     Random random = new Random(valueBytes);
     List<List<String>> expected = new ArrayList<>();
     Path path = folder.resolve("segments");
-    try (SegmentFileWriter writer = new SegmentFileWriter(path)) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(path, DiskFloor.NONE)) {
       for (int segment = 0; segment < 3; segment++) {
         expected.add(new ArrayList<>());
         for (int i = 0; i < segment * 40; i++) {
@@ -44,10 +45,9 @@ class SegmentFileTest {
       }
       writer.finish();
     }
-    SegmentFile file = SegmentFile.open(path);
-    assertThat(file.segments().stream().map(SegmentFile.Segment::records)).containsExactly(0L, 40L, 80L);
     for (int segment = 0; segment < 3; segment++) {
-      try (RecordCursor cursor = new SegmentCursor(path, file.segments().get(segment))) {
+      assertThat(SegmentFile.segmentOf(path, segment).records()).isEqualTo(segment * 40L);
+      try (RecordCursor cursor = new SegmentCursor(path, SegmentFile.segmentOf(path, segment))) {
         assertThat(Records.drain(cursor)).isEqualTo(expected.get(segment));
       }
     }
@@ -62,7 +62,7 @@ class SegmentFileTest {
       damaged[at] ^= 0x10;
       Files.write(path, damaged);
       assertThatThrownBy(() -> {
-        try (RecordCursor cursor = new SegmentCursor(path, SegmentFile.open(path).segments().getFirst())) {
+        try (RecordCursor cursor = new SegmentCursor(path, SegmentFile.segmentOf(path, 0))) {
           Records.drain(cursor);
         }
       }).as("byte %d", at).isInstanceOf(CorruptSegmentException.class);
@@ -75,14 +75,14 @@ class SegmentFileTest {
     byte[] sound = Files.readAllBytes(path);
     for (int length = 0; length < sound.length; length++) {
       Files.write(path, Arrays.copyOf(sound, length));
-      assertThatThrownBy(() -> SegmentFile.open(path)).as("%d bytes", length).isInstanceOf(CorruptSegmentException.class);
+      assertThatThrownBy(() -> SegmentFile.segmentOf(path, 0)).as("%d bytes", length).isInstanceOf(CorruptSegmentException.class);
     }
   }
 
   @Test
   void aFileGetsItsNameOnlyWhenItIsComplete() throws Exception {
     Path path = folder.resolve("segments");
-    try (SegmentFileWriter writer = new SegmentFileWriter(path)) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(path, DiskFloor.NONE)) {
       writer.append(new byte[1], 0, 1, new byte[1], 0, 1);
       assertThat(path).doesNotExist();
     }
@@ -95,7 +95,7 @@ class SegmentFileTest {
         open("three", List.of()));
     List<String> seen = new ArrayList<>();
     try (MergeCursor merged = new MergeCursor(new KeyBytes(KeyOrder.BYTES), cursors)) {
-      Groups<String, String> groups = new Groups<>(merged, new KeyBytes(KeyOrder.BYTES), Codecs.TEXT, Codecs.TEXT);
+      Groups<String, String> groups = new Groups<>(merged, new KeyBytes(KeyOrder.BYTES), Codecs.TEXT, Codecs.TEXT, () -> {});
       while (groups.next()) {
         Iterator<String> values = groups.values();
         seen.add(groups.key() + (groups.key().equals("a") ? values.next() + values.next() + values.hasNext() : values.next()));
@@ -118,7 +118,7 @@ class SegmentFileTest {
   }
 
   private SegmentFile write(String name, List<String> records) throws IOException {
-    try (SegmentFileWriter writer = new SegmentFileWriter(folder.resolve(name))) {
+    try (SegmentFileWriter writer = new SegmentFileWriter(folder.resolve(name), DiskFloor.NONE)) {
       for (String record : records) {
         byte[] key = record.substring(0, 1).getBytes(StandardCharsets.UTF_8);
         byte[] value = record.substring(2).getBytes(StandardCharsets.UTF_8);

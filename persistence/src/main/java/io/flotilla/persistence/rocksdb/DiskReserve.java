@@ -35,6 +35,7 @@ final class DiskReserve {
   private boolean isFilling;
   private volatile boolean hasRoom = true;
   private volatile long roomBytes;
+  private volatile long neededBytes;
   private volatile LongSupplier workingBytes = () -> 0;
 
   /**
@@ -81,6 +82,11 @@ final class DiskReserve {
     return roomBytes;
   }
 
+  /** With less free space than this, the node has no room. Does not access the disk. */
+  long neededBytes() {
+    return neededBytes;
+  }
+
   /** From now on, the node also has no room unless this much is free for its own work. Has no effect without a reserve. */
   void alsoKeepFree(LongSupplier bytes) {
     workingBytes = bytes;
@@ -91,7 +97,7 @@ final class DiskReserve {
     long free = freeBytes.getAsLong();
     isFilling = lastFreeBytes - free > MIB; // another program is filling the disk, and would use the reserve as well
     lastFreeBytes = free;
-    long neededBytes = reserveBytes + refusedSnapshotBytes + (reserveBytes == 0 ? 0 : workingBytes.getAsLong());
+    neededBytes = reserveBytes + refusedSnapshotBytes + (reserveBytes == 0 ? 0 : workingBytes.getAsLong());
     if (isHeld()) {
       setHasRoom(free >= neededBytes);
       if (!hasRoom && !isFilling && (free < minFreeBytes || refusedSnapshotBytes > 0)) {

@@ -24,6 +24,11 @@ public final class RecordSpace {
     return new RecordSpace(records, persistence.space());
   }
 
+  /** The free space below which the node accepts no more data. Does not access the disk. */
+  public static long neededBytes(RocksPersistence persistence) {
+    return persistence.records().reserve().neededBytes();
+  }
+
   /** A compaction writes files before it deletes others, and the latest snapshot keeps those until the next one. */
   private static long workingBytes(long databaseBytes, long spillBytes) {
     return databaseBytes == 0 ? 0 : databaseBytes / 10 + 2 * spillBytes;

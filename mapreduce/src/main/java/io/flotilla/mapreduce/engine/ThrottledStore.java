@@ -1,0 +1,66 @@
+package io.flotilla.mapreduce.engine;
+
+import io.flotilla.cluster.throttle.Demand;
+import io.flotilla.cluster.throttle.Throttle;
+import io.flotilla.cluster.throttle.Ticket;
+import io.flotilla.kv.KvAnswer;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.RowMutated;
+import io.flotilla.kv.RowsRead;
+import io.flotilla.kv.SessionStamp;
+import io.flotilla.traffic.Tenant;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Lets the reads and writes of all jobs on a node wait for their turn, like those of one user. Thread-safe. */
+public record ThrottledStore(KvClient store, Throttle throttle, Duration timeout, Executor executor) implements KvClient {
+  private static final Tenant JOBS = Tenant.of("(jobs)", "");
+  private static final KvAnswer REFUSED = new KvReply.Unavailable(KvReply.Reason.OVERLOADED, Duration.ofSeconds(1));
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest request) {
+    return ask(request).thenApply(KvAnswer::toReply);
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
+    return inTurn(write, () -> store.ask(write, stamp)).thenApply(KvAnswer::toReply);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
+    return inTurn(request, () -> store.ask(request));
+  }
+
+  private CompletionStage<KvAnswer> inTurn(KvRequest request, Supplier<CompletionStage<KvAnswer>> send) {
+    long bytes = request instanceof KvRequest.Write write ? write.firstKey().length + write.valueBytes() : 0;
+    Demand.Kind kind = request instanceof KvRequest.Write ? Demand.Kind.ofWrite(bytes) : Demand.Kind.SCAN;
+    Ticket ticket = throttle.enter(new Demand(JOBS, kind, bytes, timeout, () -> true));
+    return ticket.turn()
+        .thenComposeAsync(isAdmitted -> isAdmitted ? send.get() : CompletableFuture.completedFuture(REFUSED),
+            ticket.isQueued() ? executor : Runnable::run)
+        .whenComplete((answer, _) -> end(ticket, answer));
+  }
+
+  private static void end(Ticket ticket, KvAnswer answer) {
+    if (answer instanceof KvReply.Written || answer instanceof RowMutated) {
+      ticket.onWritten();
+    } else if (answer instanceof KvReply.Scanned page) {
+      ticket.onRead(page.items().stream().mapToLong(item -> item.value().length).sum());
+    } else if (answer instanceof RowsRead page) {
+      ticket.onRead(page.rows().stream().flatMap(row -> row.columns().stream())
+          .flatMap(column -> column.cells().versions().stream()).mapToLong(cell -> cell.value().length).sum());
+    }
+    ticket.close();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
