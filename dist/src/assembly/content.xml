@@ -41,6 +41,7 @@
       <directory>../docs</directory><outputDirectory>docs</outputDirectory>
       <excludes><exclude>screenshots</exclude></excludes>
     </fileSet>
+    <fileSet><directory>../examples/streaming</directory><outputDirectory>examples/streaming</outputDirectory></fileSet>
     <fileSet><directory>../examples/src/main</directory><outputDirectory>examples/src/main</outputDirectory></fileSet>
     <fileSet><directory>licenses</directory><outputDirectory>licenses</outputDirectory></fileSet>
   </fileSets>

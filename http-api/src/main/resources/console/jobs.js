@@ -39,7 +39,7 @@ function jobCard(job) {
     }),
     html.div({ class: 'phases' },
       table(['Phase', long('Progress'), numeric('Tasks done'), numeric('Running'), numeric('Retries')],
-        [phaseRow('Map', job.map, tone), phaseRow('Reduce', job.reduce, tone)])),
+        [phaseRow('Map', job.map, tone), ...job.mapOnly ? [] : [phaseRow('Reduce', job.reduce, tone)]])),
     job.failure && html.pre({ class: 'failure', tabindex: 0 }, job.failure),
     html.details(html.summary('Counters'),
       table(['Counter', numeric('Value')], Object.entries(job.counters).map(counterRow), empty('No counters yet'))));

@@ -11,7 +11,7 @@ paths:
       security: [token: [jobs]]
       responses:
         '200':
-          description: The jobs, the newest first.
+          description: The jobs, the newest first. Beyond 1 MiB, they lack their own counters and `skipped`. The list ends at 2 MiB.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/JobList'}
@@ -20,7 +20,7 @@ paths:
       operationId: submitJob
       tags: [jobs]
       summary: Start a job
-      description: A job from a jar needs the permission `admin`.
+      description: A job with `jar`, `mapper` or `taskTimeoutSeconds` needs the permission `admin`.
       security: [token: [jobs]]
       parameters:
         - $ref: '#/components/parameters/Session'
@@ -40,7 +40,7 @@ paths:
               schema: {$ref: '#/components/schemas/Job'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The output already exists.
+          description: The output already exists, or the job needs a finished upgrade.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/mapreduce/jobs/{job}:
@@ -80,7 +80,7 @@ components:
       type: object
       required: [job, input, output]
       properties:
-        job: {type: string, description: '`wordcount`, `grep`, `index`, `sort`, or the name of a class in `jar`.'}
+        job: {type: string, description: '`wordcount`, `grep`, `index`, `sort`, `stream`, or the name of a class in `jar`.'}
         input:
           type: array
           items: {type: string}
@@ -95,12 +95,21 @@ components:
             If the job fails or is cancelled, all keys that begin with PREFIX are deleted.
             Or `table:TABLE/COLUMN` for a column of an existing table, in which a failed job deletes nothing.
             Or `s3://BUCKET/FOLDER` for a folder without objects in an existing bucket.
-        reducers: {type: integer, minimum: 1, maximum: 10000, description: The number of reduce tasks and output files.}
+        reducers: {type: integer, minimum: 0, maximum: 10000, description: The number of reduce tasks. 0 is a map-only job.}
         params:
           type: object
           additionalProperties: {type: string}
           examples: [pattern: error]
         jar: {type: string, description: The absolute path or `s3://BUCKET/KEY` of the jar with the job's class.}
+        mapper: {type: string, description: A command for bash. The job `stream` needs it. Its `params` become variables.}
+        reducer: {type: string, description: A command of the job `stream`. Without it the sorted pairs are the output.}
+        combiner: {type: string, description: A command of the job `stream`.}
+        files:
+          type: array
+          items: {type: string}
+          description: Absolute paths or `s3://BUCKET/KEY`, at most 64 MiB together. Each task of a jar or a script gets a copy.
+        taskTimeoutSeconds: {type: integer, minimum: 1, maximum: 86400, description: Replaces the setting `task-timeout`.}
+        badRecordAttempts: {type: integer, minimum: 0, maximum: 1000, description: Replaces the setting `bad-record-attempts`.}
     JobList:
       type: object
       required: [jobs]
@@ -110,7 +119,7 @@ components:
           items: {$ref: '#/components/schemas/Job'}
     Job:
       type: object
-      description: In a list, and after the job has finished, long values of `input` and `params` are truncated.
+      description: In a list, and after the job has finished, long values of the request are truncated.
       required: [id, job, input, output, reducers, params, jar, state, coordinator, submitted, ended, map, reduce,
         counters, failure, slowest, skipped]
       properties:
@@ -123,6 +132,13 @@ components:
           type: object
           additionalProperties: {type: string}
         jar: {type: [string, 'null']}
+        mapper: {type: string}
+        reducer: {type: string}
+        combiner: {type: string}
+        files: {type: array, items: {type: string}}
+        taskTimeoutSeconds: {type: integer}
+        badRecordAttempts: {type: integer}
+        mapOnly: {type: boolean, description: Present if the request asked for 0 reducers.}
         state: {type: string, description: '`planning`, `running`, `succeeded`, `failed` or `cancelled`.'}
         coordinator: {type: string, description: The node that coordinates jobs now.}
         submitted: {type: string, format: date-time}
@@ -166,5 +182,5 @@ components:
       properties:
         task: {type: string}
         source: {type: string}
-        offset: {type: integer, format: int64, description: In bytes.}
+        offset: {type: integer, format: int64, description: In bytes. For a key whose text is cut or ambiguous it is a hash.}
         reason: {type: string}

@@ -159,6 +159,15 @@ class BadJobsTest {
   }
 
   @Test
+  void aJobMayHaveItsOwnSideFilesAndItsOwnRuleForBadRecords() throws IOException {
+    ObjectNode job = misbehaving("side").put("badRecordAttempts", 1).put("reducers", 0);
+    job.putArray("files").add(Files.writeString(folder.resolve("side.txt"), "12345").toString());
+    JobRun run = JobRun.submit(cluster, job);
+    assertThat(run.awaitSuccess().path("skipped").toString()).contains("the side file has 5 bytes");
+    assertThat(run.output()).containsExactly("lines\t1", "lines\t1", "lines\t1");
+  }
+
+  @Test
   void aLineThatIsTooLong() throws IOException {
     Path file = Files.writeString(folder.resolve("long.txt"), "short\n" + "x".repeat(100_000) + "\nshort\n");
     JobRun.submit(cluster, builtIn("wordcount", file)).awaitFailure(file + ":6", "flotilla.mapreduce.max-record-size");

@@ -67,7 +67,8 @@ class MapReduceCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mr", "mr run", "mr run wordcount", "mr run wordcount --input a", "mr run wordcount --output b",
-      "mr run --input a --output b", "mr run wordcount --input a --output b --reducers 0", "mr status", "mr cancel",
+      "mr run --input a --output b", "mr run wordcount --input a --output b --reducers -1", "mr status", "mr cancel",
+      "mr stream --input a --output b", "mr stream --input a --output b --mapper cat --task-timeout 0",
       "mr run wordcount --input a --output b --reducers 10001", "mr run wordcount --input a --output b --param pattern"})
   void wrongUsageGivesStatus2(String line) {
     assertThat(flotilla.run(line.split(" "))).isEqualTo(2);
@@ -76,7 +77,7 @@ class MapReduceCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mr", "mr run", "mr list", "mr jobs", "mr status", "mr cancel"})
+  @ValueSource(strings = {"mr", "mr run", "mr stream", "mr list", "mr jobs", "mr status", "mr cancel"})
   void everyCommandHasHelp(String command) {
     assertThat(flotilla.run((command + " --help").split(" "))).isZero();
     assertThat(flotilla.out()).contains("Usage:");
@@ -87,9 +88,9 @@ class MapReduceCommandTest {
     answers.add("202 " + RUNNING);
     assertThat(flotilla.run("mr", "run", "wordcount", "--input", "a/*.txt", "../b", "kv:c/", "--input", "/d", "--output", "out",
         "--reducers", "4", "--param", "x=1", "--jar", "my.jar", "--no-wait", "--endpoint", url())).isZero();
-    assertThat(requests).containsExactly(("POST /v1/mapreduce/jobs session {\"job\":\"wordcount\",\"input\":[\"%s/a/*.txt\",\"%s/b\","
-        + "\"kv:c/\",\"/d\"],\"output\":\"%s/out\",\"reducers\":4,\"params\":{\"x\":\"1\"},\"jar\":\"%s/my.jar\"}")
-        .formatted(HERE, Path.of(HERE).getParent(), HERE, HERE));
+    assertThat(requests).containsExactly(("POST /v1/mapreduce/jobs session {\"job\":\"wordcount\",\"jar\":\"%s/my.jar\",\"input\":[\"%s/a/*.txt\",\"%s/b\","
+        + "\"kv:c/\",\"/d\"],\"output\":\"%s/out\",\"reducers\":4,\"params\":{\"x\":\"1\"}}")
+        .formatted(HERE, HERE, Path.of(HERE).getParent(), HERE));
     assertThat(flotilla.out().strip()).isEqualTo("job-1");
   }
 

@@ -3,6 +3,7 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.mapreduce.job.JobClient.JobReply;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.net.http.HttpResponse;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The REST API of MapReduce. */
@@ -56,6 +58,36 @@ class JobRoutesTest {
     assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
     assertThat(response.body()).startsWith("{\"id\":\"job-1\",\"job\":\"wordcount\"");
     assertThat(server.jobs.submissions()).singleElement().extracting(FakeJobs.Submission::spec).isEqualTo(SPEC);
+  }
+
+  private static HttpResponse<String> stream(String fields) {
+    return submit("{'job':'stream','input':['/in'],'output':'/out',%s}".formatted(fields).replace('\'', '"'));
+  }
+
+  @Test
+  void aStreamingJobIsShownAsItWasSubmitted() {
+    String options = "'mapper':'m','reducer':'r','combiner':'c','files':['/a','s3://b/c'],'taskTimeoutSeconds':5";
+    assertThat(stream("'params':{'X':'1'}," + options).body().replace('"', '\'')).contains("'job':'stream'", "'params':{'X':'1'}", options);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+      "'reducer':'r'                           | /mapper: missing",
+      "'mapper':' '                            | /mapper: must be a command",
+      "'mapper':'m','reducer':'r','reducers':0 | /reducer: would never run",
+      "'mapper':'m','badRecordAttempts':1      | never skips",
+      "'mapper':'m','files':['/a/x','/b/x']    | two files have the name 'x'",
+      "'mapper':'m','files':['s3://b/..']      | must name a file",
+      "'mapper':'m','params':{'a.b':''}        | becomes a variable"})
+  void aWrongStreamingJobIsRefused(String fields, String message) {
+    assertThat(stream(fields).body()).contains("\"status\":400", message);
+  }
+
+  @Test
+  void optionsNeedAFinishedUpgrade() {
+    server.jobs.level = JobOptions.LEVEL - 1;
+    assertThat(stream("'mapper':'m'").body()).contains("\"status\":409", "upgrade finish");
+    assertThat(submit(WORDCOUNT).statusCode()).isEqualTo(202);
   }
 
   @Test

@@ -189,7 +189,7 @@ final class TestServer implements AutoCloseable {
             access, http, Runnable::run).routes(),
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
-        new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
+        new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies(), () -> jobs.level).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, tree::clients).routes(),
         new EtcdRoutes(NO_GROUPS, directory).routes(),
         new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run)

@@ -9,6 +9,7 @@
  * <li>{@code io}: plans the input, reads it, and writes the output, in files or in the store;
  * <li>{@code sort} and {@code shuffle}: sort map output and bring it to the reduce tasks;
  * <li>{@code builtin}: the jobs that every cluster has;
+ * <li>{@code stream}: jobs whose code is a script;
  * <li>{@code engine}: runs tasks in separate JVMs;
  * <li>{@code actor}: the coordinator and the workers.
  * </ul>

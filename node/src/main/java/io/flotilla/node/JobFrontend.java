@@ -81,7 +81,7 @@ final class JobFrontend implements ServiceFrontend {
     @Override
     public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
       JobClient client = CoordinatorListener.start(node, settings, maxWait);
-      return new Started(List.of(), new JobRoutes(client, jobFolders, http.bodies()).routes());
+      return new Started(List.of(), new JobRoutes(client, jobFolders, http.bodies(), node::folderLevel).routes());
     }
   }
 
@@ -120,7 +120,7 @@ final class JobFrontend implements ServiceFrontend {
         new ShardAdmin(node.groups(), node.planner(), node.clock()), objects, node::folderLevel);
     long memoryBytes = memoryBytes();
     JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node, memoryBytes)), new JobMetrics(metrics));
-    return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies()).routes());
+    return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies(), node::folderLevel).routes());
   }
 
   private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store, Supplier<DiskFloor> floor) {

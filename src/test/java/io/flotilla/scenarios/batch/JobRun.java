@@ -125,7 +125,7 @@ public final class JobRun {
   public static List<String> output(Path folder) {
     List<String> lines = new ArrayList<>();
     try (Stream<Path> parts = Files.list(folder)) {
-      for (Path part : parts.filter(path -> path.getFileName().toString().startsWith("part-r-")).toList()) {
+      for (Path part : parts.filter(path -> path.getFileName().toString().startsWith("part-")).toList()) {
         lines.addAll(Files.readAllLines(part));
       }
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.api.Reducer;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -42,6 +43,7 @@ public final class Misbehaving implements Job<Long, String, String, Long, String
     switch (how) {
       case "shout" -> throw new IllegalStateException("far too much to say ".repeat(110_000));
       case "exit" -> System.exit(42);
+      case "side" -> throw new IllegalStateException("the side file has " + new File("side.txt").length() + " bytes");
       case "eat" -> eat();
       case "print" -> {
         System.out.println("a line on standard output");

@@ -29,7 +29,7 @@ final class JobProgress implements AutoCloseable {
   }
 
   void show(JobView job) {
-    boolean mapping = job.map().done() < job.map().tasks();
+    boolean mapping = job.mapOnly() || job.map().done() < job.map().tasks();
     JobView.Phase now = mapping ? job.map() : job.reduce();
     if (now.tasks() == 0) { // the job is still being planned
       return;

@@ -38,8 +38,10 @@ final class JobSummary {
       long percent = 100 * job.counter(Counters.MAP_LOCAL_BYTES) / objectBytes;
       line(out, "local", "%s %% of %s in objects".formatted(percent, Quantities.bytes(objectBytes)));
     }
-    line(out, "shuffle", Quantities.bytes(job.counter(Counters.SHUFFLE_BYTES)));
-    line(out, "reduce", reduce());
+    if (!job.mapOnly()) {
+      line(out, "shuffle", Quantities.bytes(job.counter(Counters.SHUFFLE_BYTES)));
+      line(out, "reduce", reduce());
+    }
     if (job.counter(Counters.SKIPPED_RECORDS) > 0) {
       line(out, "skipped", Quantities.count(job.counter(Counters.SKIPPED_RECORDS), "bad record"));
       job.skipped().forEach(bad -> line(out, "", "%s:%d in %s: %s".formatted(bad.source(), bad.offset(), bad.task(), bad.reason())));

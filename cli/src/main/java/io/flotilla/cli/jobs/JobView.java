@@ -21,7 +21,8 @@ import java.util.Map;
  * @param failure null if the job has not failed
  */
 public record JobView(@JacksonInject JsonNode json, String id, String job, String output, String state, String submitted, String ended,
-    Phase map, Phase reduce, Map<String, Long> counters, String failure, List<SlowTask> slowest, List<BadRecord> skipped) {
+    Phase map, Phase reduce, Map<String, Long> counters, String failure, List<SlowTask> slowest, List<BadRecord> skipped,
+    boolean mapOnly) {
   private static final ObjectReader READER =
       JSON.readerFor(JobView.class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla mr}: MapReduce jobs. */
-@Command(name = "mr", mixinStandardHelpOptions = true, description = "Runs MapReduce jobs.", subcommands = MapReduceRunCommand.class)
+@Command(name = "mr", mixinStandardHelpOptions = true, description = "Runs MapReduce jobs.",
+    subcommands = {MapReduceRunCommand.class, MapReduceStreamCommand.class})
 public final class MapReduceCommand {
   /** Long enough for a new coordinator to take over. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -35,7 +36,7 @@ public final class MapReduceCommand {
     Tables table = new Tables("ID", "JOB", "STATE", "MAP", "REDUCE", "TIME", "OUTPUT");
     for (JsonNode node : jobs.path("jobs")) {
       JobView job = JobView.of(node);
-      table.row(job.id(), job.job(), job.state(), percent(job.map()), percent(job.reduce()), Quantities.time(job.time(Instant.now())),
+      table.row(job.id(), job.job(), job.state(), percent(job.map()), job.mapOnly() ? "-" : percent(job.reduce()), Quantities.time(job.time(Instant.now())),
           job.output());
     }
     table.print(out());

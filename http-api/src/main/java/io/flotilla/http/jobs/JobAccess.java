@@ -19,9 +19,17 @@ final class JobAccess {
 
   private JobAccess() {}
 
-  /** The code in a jar can read all files of the node. */
+  /** A jar or a script can read all files of the node. */
+  static void checkCode(Caller caller, JobSpec job) {
+    if (job.runsUserCode()) {
+      caller.check(job.jar().isPresent() ? "jar" : "mapper", RequiredPermission.ADMIN);
+    }
+  }
+
   static void checkJob(Caller caller, JobSpec job, List<Path> folders) {
-    job.jar().ifPresent(_ -> caller.check("jar", RequiredPermission.ADMIN));
+    checkCode(caller, job);
+    // An endless regular expression could otherwise hold all slots for days.
+    job.options().taskTimeout().ifPresent(_ -> caller.check("taskTimeoutSeconds", RequiredPermission.ADMIN));
     if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> count(input, "*{") > MAX_WILDCARDS || count(input, ",") > MAX_COMMAS)) {
       caller.check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), RequiredPermission.ADMIN);
     }

@@ -8,12 +8,14 @@ import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 
 /** {@code /v1/mapreduce/jobs}: submits, lists, shows and cancels jobs. */
 public final class JobRoutes {
@@ -23,8 +25,11 @@ public final class JobRoutes {
   private final JobClient jobs;
   private final List<Path> folders;
   private final Bodies bodies;
+  private final IntSupplier level;
 
-  public JobRoutes(JobClient jobs, List<Path> folders, Bodies bodies) {
+  /** {@code level} is that of this node's data folder. */
+  public JobRoutes(JobClient jobs, List<Path> folders, Bodies bodies, IntSupplier level) {
+    this.level = level;
     this.folders = folders;
     this.jobs = jobs;
     this.bodies = bodies;
@@ -45,6 +50,9 @@ public final class JobRoutes {
     return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
       JobSpec spec = JobParser.parse(body);
       JobAccess.checkJob(call.caller(), spec, folders);
+      if (!spec.options().equals(JobOptions.NONE) && level.getAsInt() < JobOptions.LEVEL) {
+        throw Problem.of(Problem.Kind.CONFLICT, JobOptions.NEED_UPGRADE).refused();
+      }
       return jobs.submit(spec, requestId).thenApply(JobAnswers::of);
     });
   }
@@ -52,7 +60,7 @@ public final class JobRoutes {
   private CompletionStage<Response> list(Call call) {
     call.query();
     return jobs.list().thenApply(reply -> JobAnswers.of(reply instanceof JobClient.JobReply.Listed(var all) && !call.caller().permissions().admin()
-        ? new JobClient.JobReply.Listed(all.stream().filter(job -> job.spec().jar().isEmpty()).toList()) : reply));
+        ? new JobClient.JobReply.Listed(all.stream().filter(job -> !job.spec().runsUserCode()).toList()) : reply));
   }
 
   private CompletionStage<Response> status(Call call) {
@@ -75,11 +83,11 @@ public final class JobRoutes {
     return jobs.cancel(job.id());
   }
 
-  /** Only administrators see and cancel jobs from a jar. */
+  /** Only administrators see and cancel jobs with their own code. */
   private CompletionStage<JobClient.JobReply> find(Call call) {
     return jobs.status(jobId(call)).thenApply(reply -> {
-      if (reply instanceof JobClient.JobReply.Found(var job) && job.spec().jar().isPresent()) {
-        call.caller().check("jar", RequiredPermission.ADMIN);
+      if (reply instanceof JobClient.JobReply.Found(var job)) {
+        JobAccess.checkCode(call.caller(), job.spec());
       }
       return reply;
     });

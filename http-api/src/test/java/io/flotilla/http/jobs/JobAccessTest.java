@@ -1,5 +1,6 @@
 package io.flotilla.http.jobs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +33,13 @@ class JobAccessTest {
       "s3://b/in/a     | s3://b/outer | output: anna lacks the permission write for 's3://b/outer/'"})
   void aMissingPermissionIsNamed(String input, String output, String message) {
     assertThatThrownBy(() -> check(input, output)).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stream, mapper, \"cat\"", "sort, taskTimeoutSeconds, 5"})
+  void scriptsAndTimeoutsNeedAdmin(String job, String field, String value) {
+    JobSpec spec = JobParser.parse("{\"job\":\"%s\",\"input\":[\"kv:a\"],\"output\":\"kv:b\",\"%s\":%s}".formatted(job, field, value).getBytes(UTF_8));
+    assertThatThrownBy(() -> JobAccess.checkJob(ANNA, spec, List.of())).hasMessageContainingAll(field, "admin");
   }
 
   private static void check(String input, String output) {

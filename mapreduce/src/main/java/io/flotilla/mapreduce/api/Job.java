@@ -40,6 +40,11 @@ public interface Job<K1, V1, K2, V2, K3, V3> {
   /** Defines how the output is written. */
   OutputFormat<K3, V3> output();
 
+  /** Defines how the mapper's pairs are written if the job runs with 0 reducers. */
+  default OutputFormat<K2, V2> mapOnlyOutput() {
+    return OutputFormat.text();
+  }
+
   /** Merges values before they leave the map task (§4.3). */
   default Optional<Combiner<K2, V2>> combiner() {
     return Optional.empty();

@@ -69,7 +69,7 @@ public final class Jobs {
 
   private static Job<?, ?, ?, ?, ?, ?> configured(Job<?, ?, ?, ?, ?, ?> job, JobSpec spec) throws JobRefusedException {
     try {
-      job.configure(spec.params());
+      job.configure(spec.withoutOptions().params());
     } catch (IllegalArgumentException e) {
       throw JobRefusedException.invalid("job %s: %s".formatted(spec.job(), e.getMessage()));
     } catch (RuntimeException | LinkageError e) {

@@ -53,6 +53,11 @@ public final class Sort implements Job<Long, Bytes, Bytes, Codecs.Nothing, Bytes
   }
 
   @Override
+  public OutputFormat<Bytes, Codecs.Nothing> mapOnlyOutput() {
+    return output();
+  }
+
+  @Override
   public boolean totalOrder() {
     return true;
   }

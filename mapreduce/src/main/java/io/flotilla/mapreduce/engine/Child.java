@@ -15,6 +15,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class Child {
   private static final int MAX_SIGNAL = 64;
 
   private final Process process;
+  private final Path folder;
   private final DataInputStream in;
   private final KvClient store;
   private final TaskObjects objects;
@@ -56,8 +58,9 @@ final class Child {
   private volatile Optional<RecordPosition> exitPosition = Optional.empty();
   private volatile long heardNanos = System.nanoTime();
 
-  private Child(Process process, KvClient store, TaskObjects objects, Executor threads) {
+  private Child(Process process, Path folder, KvClient store, TaskObjects objects, Executor threads) {
     this.process = process;
+    this.folder = folder;
     this.store = store;
     this.objects = objects;
     this.threads = threads;
@@ -77,7 +80,7 @@ final class Child {
   static Child launch(ProcessBuilder command, JobLog log, ChildPool.Host host) throws IOException {
     Process process = command.start();
     Thread.ofPlatform().daemon().name("child-log").start(() -> copy(process.getErrorStream(), log));
-    Child child = new Child(process, host.store(), host.objects(), host.threads());
+    Child child = new Child(process, command.directory().toPath(), host.store(), host.objects(), host.threads());
     TaskEnvironment node = host.environment();
     child.tell(new ChildMessage.Begin(node.settings().withoutTlsKey(), node.node(), node.folder().root().toAbsolutePath().toString()));
     return child;
@@ -124,6 +127,11 @@ final class Child {
       case ChildMessage.Refused(var reason, var message) -> throw new JobRefusedException(reason, message);
       case ChildMessage other -> throw unexpected(other);
     };
+  }
+
+  /** Its working folder. */
+  Path folder() {
+    return folder;
   }
 
   boolean isAlive() {

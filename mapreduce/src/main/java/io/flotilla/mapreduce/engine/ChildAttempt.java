@@ -35,7 +35,7 @@ final class ChildAttempt {
     this.pool = pool;
     this.work = work;
     this.progress = progress;
-    this.timeout = environment.settings().taskTimeout();
+    this.timeout = work.spec().options().taskTimeoutOr(environment.settings().taskTimeout());
   }
 
   String jobId() {
@@ -59,7 +59,7 @@ final class ChildAttempt {
     } catch (ObjectException e) {
       return failed(e.getMessage(), e.isLasting());
     } catch (IOException e) {
-      return failed("cannot start a JVM for the job's code: " + e, false);
+      return failed("cannot start the job's code: " + e, false);
     } catch (RuntimeException bug) {
       LOG.error("{} failed inside the node", work.id(), bug);
       return failed("internal error, see the node's log: " + bug, false);
@@ -71,6 +71,7 @@ final class ChildAttempt {
     hold(Optional.of(taken));
     try {
       taken.awaitReady(timeout);
+      pool.prepare(taken);
       TaskOutcome ending = taken.run(new ChildMessage.Run(environment.floor().get(), work), this::onProgress);
       hasSucceeded = ending instanceof TaskOutcome.MapDone || ending instanceof TaskOutcome.ReduceDone;
       return ending;

@@ -4,6 +4,7 @@ import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.DiskFloor;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import java.io.BufferedInputStream;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -36,6 +38,8 @@ public final class ChildMain {
   private final OutputStream out;
   private final StoreOfNode store = new StoreOfNode(this::send);
   private final ObjectsOfNode objects = new ObjectsOfNode(this::send);
+  private final ScheduledExecutorService clock =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("clock").factory());
   private final Duration taskTimeout;
   private final TaskExecution execution;
   private final LocalJobProbe probe;
@@ -64,9 +68,6 @@ public final class ChildMain {
   }
 
   private void serve() {
-    ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("clock").factory());
-    long tickMillis = AttemptControl.tickMillis(taskTimeout);
-    var _ = clock.scheduleWithFixedDelay(() -> current.ifPresent(Request::tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     // If the job's code calls System.exit, the node must know at which record that happened (§4.6 of the paper).
     Runtime.getRuntime().addShutdownHook(new Thread(() -> current.ifPresent(Request::tellPosition), "report-exit"));
     send(new ChildMessage.Ready());
@@ -75,7 +76,8 @@ public final class ChildMain {
         switch (ChildMessage.read(in)) {
           case ChildMessage.StoreSays says -> store.onReply(says);
           case ChildMessage.ObjectsSay(var answer) -> objects.onAnswer(answer);
-          case ChildMessage message -> begin(new Request(message));
+          case ChildMessage.Request message -> begin(new Request(message));
+          case ChildMessage other -> throw new IOException("not a message to a child: " + other);
         }
       }
     } catch (EOFException _) {
@@ -111,16 +113,20 @@ public final class ChildMain {
 
   /** A request from the node, handled on its own thread. */
   private final class Request {
-    private final ChildMessage message;
+    private final ChildMessage.Request message;
+    private final Duration timeout;
     private final Thread thread;
     private final AttemptControl control = new AttemptControl(progress -> send(new ChildMessage.Advanced(progress)));
 
-    Request(ChildMessage message) {
+    Request(ChildMessage.Request message) {
       this.message = message;
+      this.timeout = message.spec().options().taskTimeoutOr(taskTimeout);
       this.thread = Thread.ofPlatform().daemon().name("task").unstarted(this::carryOut);
     }
 
     private void carryOut() {
+      long tickMillis = AttemptControl.tickMillis(timeout);
+      Future<?> ticks = clock.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
       ChildMessage answer;
       try {
         answer = handle();
@@ -129,6 +135,7 @@ public final class ChildMain {
       } catch (Throwable whatever) { // even an Error, because the node needs the reason for the failure
         answer = failure(JobCodeException.describe(whatever));
       }
+      ticks.cancel(false);
       current = Optional.empty();
       send(answer);
     }
@@ -142,7 +149,6 @@ public final class ChildMain {
         case ChildMessage.AskTraits(var spec) -> new ChildMessage.TraitsAre(probe.traits(spec));
         case ChildMessage.Sample(var spec, var ranges, var recordsPerRange) ->
           new ChildMessage.Sampled(probe.sampleKeys(spec, ranges, recordsPerRange));
-        case ChildMessage other -> throw new IllegalStateException("not a request to a child: " + other);
       };
     }
 
@@ -154,10 +160,18 @@ public final class ChildMain {
 
     private void tick() {
       control.requestProgress();
-      if (control.isHanging(taskTimeout)) {
-        sendAndLeave(failure("no record was finished for %d ms (flotilla.mapreduce.task-timeout); it was %s"
-            .formatted(taskTimeout.toMillis(), stack())));
+      if (control.isHanging(timeout)) {
+        sendAndLeave(failure(whyHanging()));
       }
+    }
+
+    private String whyHanging() {
+      JobOptions options = message.spec().options();
+      if (options.isStreaming()) {
+        return "the script neither read nor wrote for %d ms (--task-timeout)".formatted(timeout.toMillis());
+      }
+      return "no record was finished for %d ms (%s); it was %s".formatted(timeout.toMillis(),
+          options.taskTimeout().isPresent() ? "--task-timeout" : "flotilla.mapreduce.task-timeout", stack());
     }
 
     private void sendAndLeave(ChildMessage message) {

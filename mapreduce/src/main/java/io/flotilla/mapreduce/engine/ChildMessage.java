@@ -42,8 +42,18 @@ sealed interface ChildMessage {
   /** Child: it is ready for work. */
   record Ready() implements ChildMessage {}
 
+  /** Node: run the code of this job. A child handles one request at a time. */
+  sealed interface Request extends ChildMessage {
+    JobSpec spec();
+  }
+
   /** Node: run this attempt. Answered by {@link Ended}. */
-  record Run(DiskFloor floor, TaskWork work) implements ChildMessage {}
+  record Run(DiskFloor floor, TaskWork work) implements Request {
+    @Override
+    public JobSpec spec() {
+      return work.spec();
+    }
+  }
 
   /** Child: progress of the attempt. */
   record Advanced(TaskProgress progress) implements ChildMessage {}
@@ -56,12 +66,12 @@ sealed interface ChildMessage {
   record Ended(TaskOutcome outcome) implements ChildMessage {}
 
   /** Node: return the properties of this job. Answered by {@link TraitsAre} or {@link Refused}. */
-  record AskTraits(JobSpec spec) implements ChildMessage {}
+  record AskTraits(JobSpec spec) implements Request {}
 
   record TraitsAre(JobProbe.Traits traits) implements ChildMessage {}
 
   /** Node: return a sample of the keys that the job emits for these ranges. Answered by {@link Sampled} or {@link Refused}. */
-  record Sample(JobSpec spec, List<InputRange> ranges, int recordsPerRange) implements ChildMessage {
+  record Sample(JobSpec spec, List<InputRange> ranges, int recordsPerRange) implements Request {
     public Sample {
       ranges = List.copyOf(ranges);
     }

@@ -75,11 +75,16 @@ final class ChildPool {
     }
     files.fetch();
     host.beforeLaunch().run();
-    Child child = Child.launch(ChildCommand.of(host.environment().settings(), files).directory(files.folder().toFile()), log, host);
+    Child child = Child.launch(ChildCommand.of(host.environment().settings(), files).directory(files.newWorkingFolder().toFile()), log, host);
     synchronized (this) {
       all.add(child);
     }
     return child;
+  }
+
+  /** Gives the child the job's side files for its next request. Blocks. */
+  void prepare(Child child) throws IOException {
+    files.copySideFiles(child.folder());
   }
 
   synchronized Optional<Child> takeIdle() {
@@ -97,7 +102,10 @@ final class ChildPool {
   /** Kills the children that have been silent or idle for too long. */
   synchronized void look() {
     all.forEach(Child::endIfSilent);
-    all.removeIf(child -> !child.isAlive());
+    for (Child ended : all.stream().filter(child -> !child.isAlive()).toList()) {
+      all.remove(ended);
+      host.threads().execute(() -> files.removeWorkingFolder(ended.folder()));
+    }
   }
 
   /** Kills all children, and removes their files except the log. Blocks. */

@@ -40,6 +40,10 @@ public final class LocalJobProbe implements JobProbe {
 
   @Override
   public Traits traits(JobSpec spec) throws JobRefusedException {
+    if (spec.options().isStreaming()) {
+      requireFittingInput(spec.withoutOptions(), false);
+      return new Traits(true, false);
+    }
     Job<?, ?, ?, ?, ?, ?> job = loader.load(spec);
     requireFittingInput(spec, job instanceof RowJob);
     try {

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   private final TaskEnvironment environment;
   private final Job<K1, V1, K2, V2, ?, ?> job;
-  private final TaskWork.MapWork work;
+  private final TaskWork.Mapping work;
   private final AttemptControl control;
   private final SortedMap<String, Long> counters = new TreeMap<>();
   private final Set<RecordPosition> badRecords;
@@ -36,14 +36,17 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   private long inputRecords;
   private long skippedRecords;
 
-  MapTask(TaskEnvironment environment, Job<K1, V1, K2, V2, ?, ?> job, TaskWork.MapWork work, AttemptControl control) throws IOException {
+  MapTask(TaskEnvironment environment, Job<K1, V1, K2, V2, ?, ?> job, TaskWork.Mapping work, AttemptControl control) throws IOException {
     this.environment = environment;
     this.job = job;
     this.work = work;
     this.control = control;
     this.badRecords = new HashSet<>(work.badRecords());
     this.reader = RecordReader.open(job.input(), work.split().ranges(), environment.settings(), environment.store());
-    this.sink = new MapOutputCollector<>(job, environment, control, counters, work);
+    this.sink = switch (work) {
+      case TaskWork.MapWork map -> new MapOutputCollector<>(job, environment, control, counters, map);
+      case TaskWork.MapOnlyWork _ -> new FinalOutput<>(job.mapOnlyOutput(), work, environment);
+    };
     this.totalBytes = work.split().objectBytes() + work.split().ranges().stream()
         .mapToLong(range -> range instanceof InputRange.FileRange file ? file.lengthBytes() : 0).sum();
   }
@@ -127,7 +130,7 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   public Counters counters() {
     counters.put(Counters.MAP_INPUT_RECORDS, inputRecords);
     counters.put(Counters.MAP_INPUT_BYTES, reader.bytesRead());
-    counters.put(Counters.MAP_OUTPUT_RECORDS, sink.records());
+    counters.put(Counters.MAP_OUTPUT_RECORDS, sink.records() + mergedByScript());
     counters.put(Counters.MAP_OUTPUT_BYTES, sink.bytes());
     long skipped = skippedRecords + reader.skippedRecords();
     if (skipped > 0) {
@@ -137,6 +140,12 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
       counters.put(Counters.MALFORMED_RECORDS, reader.malformedRecords());
     }
     return new Counters(counters);
+  }
+
+  /** A script combines the pairs before they reach the sink. */
+  private long mergedByScript() {
+    return work.spec().options().isStreaming()
+        ? counters.getOrDefault(Counters.COMBINE_INPUT_RECORDS, 0L) - counters.getOrDefault(Counters.COMBINE_OUTPUT_RECORDS, 0L) : 0;
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     Folders.remove(folder.resolve(ChildPool.RUNNING));
     MapReduceSettings settings = environment.settings();
     this.environment = environment;
-    this.host = new ChildPool.Host(environment, folder, store, threads, this::evictIdleChild);
+    this.host = new ChildPool.Host(environment, folder, store, this::executeUnlessClosed, this::evictIdleChild);
     this.server = SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(),
         settings.tls().map(TlsFiles::new));
     Background.repeat("The check of jobs' JVMs", clock, LOOK_INTERVAL, () -> look(System.nanoTime()));
@@ -104,11 +104,11 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     }, this::executeUnlessClosed));
   }
 
-  private void executeUnlessClosed(Runnable cleanup) {
+  private void executeUnlessClosed(Runnable work) {
     try {
-      threads.execute(cleanup);
+      threads.execute(work);
     } catch (RejectedExecutionException _) {
-      // Closing removes all files.
+      // Closing ends all children, and removes all files.
     }
   }
 
@@ -164,20 +164,21 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     try {
       Child child = pool.take();
       try {
-        child.awaitReady(environment.settings().taskTimeout());
+        child.awaitReady(spec.options().taskTimeoutOr(environment.settings().taskTimeout()));
+        pool.prepare(child);
         T answer = question.ask(child);
         pool.giveBack(child);
         return answer;
-      } catch (JobRefusedException refused) {
+      } catch (JobRefusedException | IOException refused) {
         child.kill("was killed, because its job was refused");
         throw refused;
       }
     } catch (Child.GoneException gone) {
-      throw JobRefusedException.invalid(pool.withLog("job %s: %s".formatted(spec.job(), gone.getMessage())));
+      throw JobRefusedException.invalid(pool.withLog("job %s: %s".formatted(spec.withoutOptions().job(), gone.getMessage())));
     } catch (ObjectException e) {
       throw JobRefusedException.invalid(e.getMessage());
     } catch (IOException e) {
-      throw JobRefusedException.invalid("cannot start a JVM for the code of job %s: %s".formatted(spec.job(), e));
+      throw JobRefusedException.invalid("cannot start a JVM for the code of job %s: %s".formatted(spec.withoutOptions().job(), e));
     } finally {
       endPool(id);
     }

@@ -16,11 +16,13 @@ final class ProcessGroup {
   private static final String SETSID = "setsid";
   /**
    * With autogroups, Linux divides the CPU among sessions first, so the session needs the low priority too. Linux refuses
-   * more than ten such changes in a second. Then the guard waits until its input ends.
+   * more than ten such changes in a second. Then the guard waits until its input ends. A child that has lost its node
+   * gets a second to kill the descendants that have left the group.
    */
   private static final String GUARD = """
       for try in 1 2 3 4 5 6 7 8 9; do echo "$2" > "/proc/$1/autogroup" && break; sleep 0.1; done
       read -r nothing
+      kill -0 "$1" && sleep 1
       kill -s KILL -- "-$1"
       """;
 

@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
+import io.flotilla.mapreduce.stream.StreamJob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -44,9 +45,10 @@ public final class TaskExecution {
 
   private TaskOutcome attempt(TaskWork work, AttemptControl control) {
     try {
-      Job<?, ?, ?, ?, ?, ?> job = loader.load(work.spec());
+      Job<?, ?, ?, ?, ?, ?> job = work.spec().options().isStreaming()
+          ? new StreamJob(work, environment.settings(), control::beat) : loader.load(work.spec());
       return switch (work) {
-        case TaskWork.MapWork map -> new MapTask<>(environment, job, map, control).run();
+        case TaskWork.Mapping map -> new MapTask<>(environment, job, map, control).run();
         case TaskWork.Reducing reduce -> new ReduceTask<>(environment, job, reduce, control).run();
       };
     } catch (Throwable e) {   // the job's code may throw anything, even a stack overflow
@@ -57,6 +59,7 @@ public final class TaskExecution {
   private static TaskOutcome outcomeOf(Throwable thrown, AttemptControl control) {
     return switch (thrown) {
       case JobRefusedException e -> new TaskOutcome.Failed(e.getMessage(), Optional.empty(), true);
+      case JobCodeException e when e.getCause() instanceof TaskException ofScript -> outcomeOf(ofScript, control);
       case JobCodeException e -> new TaskOutcome.Failed(e.getMessage(), e.position(), e.isLasting());
       case OversizedRecordException e -> new TaskOutcome.Failed(e.getMessage(), Optional.of(e.position()), true);
       case UnreadableInputException e -> failed(e.getMessage(), true);

@@ -22,7 +22,7 @@ final class Boundaries {
   private Boundaries() {}
 
   static List<byte[]> of(JobProbe probe, JobSpec spec, List<InputSplit> splits, int reducers) throws JobRefusedException {
-    if (reducers == 1) {
+    if (reducers <= 1) {
       return List.of();
     }
     List<byte[]> keys = new ArrayList<>(probe.sampleKeys(spec, places(splits), RECORDS_PER_PLACE));

@@ -4,6 +4,7 @@ import io.flotilla.codec.Level;
 import io.flotilla.kv.KeySizes;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.JobProbe;
@@ -69,6 +70,7 @@ public final class FileJobPlanner implements JobPlanner {
   @Override
   public JobPlan plan(JobSpec spec, int slots) throws JobRefusedException {
     try {
+      checkOptions(spec);
       int reducers = reducers(spec, slots);
       JobProbe.Traits traits = probe.traits(spec);
       outputOf(spec).requireAvailable();
@@ -118,10 +120,26 @@ public final class FileJobPlanner implements JobPlanner {
         : "the output %s cannot be written: %s".formatted(spec.output(), failure));
   }
 
+  private void checkOptions(JobSpec spec) throws JobRefusedException {
+    JobOptions options = spec.options();
+    // An older node takes options for parameters, and checks no permission for them.
+    boolean isUnchecked = options.isStreaming() ? !spec.job().equals(JobOptions.STORED_STREAM) : spec.jar().isEmpty() && !options.files().isEmpty();
+    if (isUnchecked || (!options.equals(JobOptions.NONE) && level.getAsInt() < JobOptions.LEVEL)) {
+      throw new JobRefusedException(JobRefusedException.Reason.CONFLICT, JobOptions.NEED_UPGRADE);
+    }
+    if (options.badRecordAttemptsOr(0) > settings.scheduling().maxAttempts()) {
+      throw JobRefusedException.invalid("the attempts for a bad record must be at most flotilla.mapreduce.max-attempts = %d, not %d"
+          .formatted(settings.scheduling().maxAttempts(), options.badRecordAttemptsOr(0)));
+    }
+  }
+
   private int reducers(JobSpec spec, int slots) throws JobRefusedException {
     if (spec.reducers() < 0 || spec.reducers() > JobSpec.MAX_REDUCERS) {
       throw JobRefusedException.invalid("reducers = %d: must be from 1 to %d, or 0 for the cluster's default"
           .formatted(spec.reducers(), JobSpec.MAX_REDUCERS));
+    }
+    if (spec.options().isMapOnly()) {
+      return 0;
     }
     if (spec.reducers() > 0) {
       return spec.reducers();

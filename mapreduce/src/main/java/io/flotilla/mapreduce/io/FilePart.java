@@ -25,7 +25,7 @@ final class FilePart<K, V> extends LinePart<K, V> {
   FilePart(OutputFormat<K, V> format, OutputFolder folder, AttemptId attempt, DiskFloor floor) throws IOException {
     super(format);
     this.floor = floor;
-    this.part = folder.part(attempt.task().number());
+    this.part = folder.part(attempt.task());
     this.temporary = folder.temporaryPart(attempt);
     this.channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
   }

@@ -17,7 +17,7 @@ final class ObjectPart<K, V> extends LinePart<K, V> {
   ObjectPart(OutputFormat<K, V> format, TaskObjects objects, ObjectPlace folder, TaskId task) throws ObjectException {
     super(format);
     this.objects = objects;
-    this.place = OutputObjects.partOf(folder, task.number());
+    this.place = folder.resolve(task.partName());
     this.guard = OutputObjects.guardOf(objects, folder, task.jobId());
     this.part = objects.create(place, guard);
   }

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.JobRefusedException;
+import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -18,12 +19,12 @@ public record OutputFolder(Path path) implements JobOutput {
   private static final String TEMPORARY = "_temporary";
   private static final String SUCCESS = "_SUCCESS";
 
-  Path part(int number) {
-    return path.resolve("part-r-%05d".formatted(number));
+  Path part(TaskId task) {
+    return path.resolve(task.partName());
   }
 
   Path temporaryPart(AttemptId attempt) {
-    return owned(attempt.task().jobId()).resolve("part-r-%05d-%d".formatted(attempt.task().number(), attempt.attempt()));
+    return owned(attempt.task().jobId()).resolve(attempt.task().partName() + "-" + attempt.attempt());
   }
 
   @Override
@@ -80,7 +81,7 @@ public record OutputFolder(Path path) implements JobOutput {
     if (isOurs(jobId)) {
       // The parts go first. Otherwise an interrupted abort could leave parts in a folder without an owner.
       for (String name : Objects.requireNonNullElse(path.toFile().list(), new String[0])) {
-        if (name.equals(SUCCESS) || name.matches("part-r-\\d{5}")) {
+        if (name.equals(SUCCESS) || name.matches("part-[mr]-\\d{5}")) {
           Files.deleteIfExists(path.resolve(name));
         }
       }

@@ -5,7 +5,6 @@ import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.mapreduce.objects.TaskObjects;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,10 +15,6 @@ import java.util.Optional;
 record OutputObjects(ObjectPlace folder, JobObjects objects) implements JobOutput {
   private static final String TEMPORARY = "_temporary";
   private static final String SUCCESS = "_SUCCESS";
-
-  static ObjectPlace partOf(ObjectPlace folder, int number) {
-    return folder.resolve(String.format(Locale.ROOT, "part-r-%05d", number));
-  }
 
   static TaskObjects.Owned guardOf(TaskObjects objects, ObjectPlace folder, String jobId) throws ObjectException {
     ObjectPlace guard = folder.resolve(TEMPORARY);
@@ -39,7 +34,7 @@ record OutputObjects(ObjectPlace folder, JobObjects objects) implements JobOutpu
     if (isTaken()) {
       throw conflict();
     }
-    var _ = objects.find(partOf(folder, 0)); // Refuses a key that is too long now, and not after all map tasks.
+    var _ = objects.find(folder.resolve("part-r-00000")); // Refuses a key that is too long now, and not after all map tasks.
   }
 
   @Override
@@ -74,13 +69,13 @@ record OutputObjects(ObjectPlace folder, JobObjects objects) implements JobOutpu
     deleteOwn(folder.resolve(SUCCESS), jobId); // Otherwise an interrupted abort would look like a commit.
     deleteOwn(folder.resolve(TEMPORARY), jobId);
     deleteOwn(folder.resolve(SUCCESS), jobId); // A deposed coordinator may have written it in between.
-    for (ObjectPlace part : objects.list(folder.resolve("part-r-"), this::isPart, Integer.MAX_VALUE)) {
+    for (ObjectPlace part : objects.list(folder.resolve("part-"), this::isPart, Integer.MAX_VALUE)) {
       deleteOwn(part, jobId);
     }
   }
 
   private boolean isPart(ObjectPlace place) {
-    return place.key().substring(folder.asFolder().key().length()).matches("part-r-\\d{5}");
+    return place.key().substring(folder.asFolder().key().length()).matches("part-[mr]-\\d{5}");
   }
 
   private boolean isTaken() throws ObjectException {

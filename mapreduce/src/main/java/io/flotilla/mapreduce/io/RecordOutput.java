@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The output of one attempt of a reduce task. Without a commit, a file output leaves nothing behind. Records in the store remain there. */
+/** The output of one attempt of a reduce task or a map-only task. Without a commit, a file output leaves nothing behind. Records in the store remain there. */
 public interface RecordOutput<K, V> extends AutoCloseable {
   void write(K key, V value) throws IOException;
 
@@ -41,7 +41,8 @@ public interface RecordOutput<K, V> extends AutoCloseable {
     if (folder.isPresent()) {
       return new ObjectPart<>(format, target.objects(), folder.get(), work.id().task());
     }
-    if (work instanceof TaskWork.TableWork(_, var submittedMillis)) {
+    if (output.startsWith(JobSpec.TABLE)) {
+      long submittedMillis = work instanceof TaskWork.MapOnlyWork map ? map.submittedMillis() : ((TaskWork.TableWork) work).submittedMillis();
       TablePlace place = TablePlace.of(output).orElseThrow();
       return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis), maxValueBytes);
     }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *     {@link ObjectPlace} or a {@link TablePlace}
  * @param output absolute path of a folder that does not exist yet, {@code kv:PREFIX}, an {@link ObjectPlace} or a {@link TablePlace}
  * @param reducers number of reduce tasks, and thus of output parts. 0: the cluster's default
- * @param params parameters of the job, such as {@code pattern} for {@code grep}
+ * @param params parameters of the job, such as {@code pattern} for {@code grep}, and its {@link JobOptions}
  * @param jar absolute path or {@link ObjectPlace}; empty for a built-in job
  */
 public record JobSpec(String job, List<String> input, String output, int reducers, SortedMap<String, String> params,
@@ -44,7 +44,18 @@ public record JobSpec(String job, List<String> input, String output, int reducer
 
   /** Whether the job brings its own code, which can read all files of a node. */
   public boolean runsUserCode() {
-    return jar.isPresent();
+    return jar.isPresent() || options().isStreaming();
+  }
+
+  public JobOptions options() {
+    return JobOptions.of(params);
+  }
+
+  /** Returns a copy with the name and the parameters that the user has given. */
+  public JobSpec withoutOptions() {
+    SortedMap<String, String> given = new TreeMap<>(params);
+    given.keySet().removeIf(name -> name.startsWith(JobOptions.MARK));
+    return new JobSpec(job.equals(JobOptions.STORED_STREAM) ? JobOptions.STREAM : job, input, output, reducers, given, jar);
   }
 
   /** Approximate size in memory and in the log. */

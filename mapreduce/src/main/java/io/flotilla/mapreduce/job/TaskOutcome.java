@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** How an attempt ended. */
 public sealed interface TaskOutcome {
-  /** The output is on this worker's disk. {@code segmentBytes} has one size for each partition. */
+  /** The output is on this worker's disk, unless the job is map-only. {@code segmentBytes} has one size for each partition. */
   record MapDone(Counters counters, List<Long> segmentBytes) implements TaskOutcome {
     public MapDone {
       segmentBytes = List.copyOf(segmentBytes);

@@ -12,15 +12,29 @@ public sealed interface TaskWork {
   /** Records on which earlier attempts failed repeatedly. The attempt skips and counts them (§4.6 of the paper). */
   List<RecordPosition> badRecords();
 
+  /** Reads a split. */
+  sealed interface Mapping extends TaskWork {
+    InputSplit split();
+  }
+
   /**
    * Reads a split and writes the partitioned and sorted output to the worker's disk.
    *
    * @param boundaries see {@link io.flotilla.mapreduce.job.JobPlan}
    */
   record MapWork(AttemptId id, JobSpec spec, InputSplit split, int reducers, List<byte[]> boundaries, List<RecordPosition> badRecords)
-      implements TaskWork {
+      implements Mapping {
     public MapWork {
       boundaries = List.copyOf(boundaries);
+      badRecords = List.copyOf(badRecords);
+    }
+  }
+
+  /** Commits one part of the job's output, without sorting. See {@link TableWork} for the time. */
+  @Since(JobOptions.LEVEL)
+  record MapOnlyWork(AttemptId id, JobSpec spec, InputSplit split, List<RecordPosition> badRecords, long submittedMillis)
+      implements Mapping {
+    public MapOnlyWork {
       badRecords = List.copyOf(badRecords);
     }
   }

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.scheduler;
 import static io.flotilla.raft.Checks.check;
 
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.RecordPosition;
@@ -201,8 +202,12 @@ final class Assignment {
     Stage.Running running = (Stage.Running) job.stage();
     List<RecordPosition> badRecords = draft.phase(task).orElseThrow().failure(task.number()).badRecordList();
     return switch (task.phase()) {
-      case MAP -> new TaskWork.MapWork(id, job.spec(), running.plan().splits().get(task.number()), running.plan().reducers(),
-          running.plan().boundaries(), badRecords);
+      case MAP -> {
+        InputSplit split = running.plan().splits().get(task.number());
+        yield running.plan().reducers() == 0
+            ? new TaskWork.MapOnlyWork(id, job.spec(), split, badRecords, job.submittedMillis())
+            : new TaskWork.MapWork(id, job.spec(), split, running.plan().reducers(), running.plan().boundaries(), badRecords);
+      }
       case REDUCE -> {
         TaskWork.ReduceWork reduce = new TaskWork.ReduceWork(id, job.spec(), mapOutputs(job, running.map()), badRecords);
         yield TablePlace.of(job.spec().output()).isPresent() ? new TaskWork.TableWork(reduce, job.submittedMillis()) : reduce;

@@ -2,7 +2,7 @@ package io.flotilla.mapreduce.scheduler;
 
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
-import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskOutcome;
@@ -27,7 +27,9 @@ final class Failures {
     }
     draft.changeOrFail(task.jobId(), new JobChange.AttemptFailed(attempt, node, failed.reason(), failed.at()));
     TaskFailure failure = failure(draft, task);
-    Optional<RecordPosition> bad = failed.at().filter(position -> isBad(draft.settings, failure, position));
+    JobOptions options = draft.jobs().find(task.jobId()).orElseThrow().spec().options();
+    int badRecordAttempts = options.badRecordAttemptsOr(draft.settings.badRecordAttempts());
+    Optional<RecordPosition> bad = failed.at().filter(position -> isBad(badRecordAttempts, failure, position));
     if (bad.isPresent() && draft.phase(task).orElseThrow().badRecords() < MAX_BAD_RECORDS_OF_PHASE) {
       draft.change(new JobChange.RecordSkipped(task, bad.get()));
     } else if (failure.failures() >= draft.settings.maxAttempts()) {
@@ -36,10 +38,10 @@ final class Failures {
     }
   }
 
-  private static boolean isBad(MapReduceSettings.Scheduling settings, TaskFailure failure, RecordPosition position) {
-    return settings.badRecordAttempts() > 0 && failure.badRecords().size() < MAX_BAD_RECORDS
+  private static boolean isBad(int badRecordAttempts, TaskFailure failure, RecordPosition position) {
+    return badRecordAttempts > 0 && failure.badRecords().size() < MAX_BAD_RECORDS
         && !failure.badRecords().containsKey(position)
-        && failure.failuresAt().getOrDefault(position, 0) >= settings.badRecordAttempts();
+        && failure.failuresAt().getOrDefault(position, 0) >= badRecordAttempts;
   }
 
   /** Returns why a finished job must fail. If its code fails on most records, the code is bad, and not the records. */

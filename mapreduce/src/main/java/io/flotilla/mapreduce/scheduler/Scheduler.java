@@ -168,6 +168,7 @@ public final class Scheduler {
   private static void advance(Draft draft, JobRecord job) {
     switch (job.stage()) {
       case Stage.Planning _ -> maybePlan(draft, job);
+      case Stage.Running(_, var map, var reduce) when reduce.tasks() == 0 -> advanceMapOnly(draft, job, map, reduce);
       case Stage.Running(_, var map, var reduce) when reduce.isDone() -> maybeCommit(draft, job, map, reduce);
       case Stage.Running(_, var map, _) -> {
         Reports.reviveLostMaps(draft, job, map);
@@ -175,6 +176,15 @@ public final class Scheduler {
       }
       case Stage.Ending ending -> maybeEnd(draft, job, ending);
       case Stage.Ended _ -> { }
+    }
+  }
+
+  /** Map tasks have committed their output, so it is not lost with their nodes. */
+  private static void advanceMapOnly(Draft draft, JobRecord job, PhaseRecord map, PhaseRecord reduce) {
+    if (map.isDone()) {
+      maybeCommit(draft, job, map, reduce);
+    } else {
+      maybePrepare(draft, job, map);
     }
   }
 

@@ -21,9 +21,9 @@ public sealed interface Stage {
 
   /** The result is decided, and no more tasks start. The partial output of a failed or cancelled job is removed. */
   record Ending(JobResult result, PhaseSummary map, PhaseSummary reduce) implements Stage {
-    /** Whether the plan was complete. Every complete plan has a reduce task. */
+    /** Without any task, the job has no output location. */
     boolean wasPlanned() {
-      return reduce.tasks() > 0;
+      return map.tasks() > 0 || reduce.tasks() > 0;
     }
   }
 

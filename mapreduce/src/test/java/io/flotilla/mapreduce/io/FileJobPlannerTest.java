@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.engine.LocalJobProbe;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
@@ -78,6 +79,14 @@ class FileJobPlannerTest {
   void aGlobMatchesFiles(String glob, String names) throws Exception {
     List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob), new Leftovers());
     assertThat(files.stream().map(file -> Path.of(file.path()).getFileName().toString())).containsExactly(names.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stream, mapper", "wordcount, mapper", "wordcount, files"})
+  void anOlderNodeCannotPassOnCodeAsAParameter(String job, String option) {
+    JobSpec spec = new JobSpec(job, List.of(folder + "/in/*"), folder + "/out", 1, new TreeMap<>(Map.of(JobOptions.MARK + option, "/bin/cat")),
+        Optional.empty());
+    assertThatThrownBy(() -> planner.plan(spec, 1)).isInstanceOf(JobRefusedException.class).hasMessageContaining("upgrade");
   }
 
   @Test

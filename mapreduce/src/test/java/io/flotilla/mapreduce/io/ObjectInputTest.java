@@ -55,6 +55,15 @@ class ObjectInputTest {
     cluster.close();
   }
 
+  @Test
+  void wildcardsSkipTheLeftoversOfCommitters() throws Exception {
+    for (String name : List.of("old/part-0", "old/_temporary/0/part-0", "old/_SUCCESS")) {
+      store(name, "word".getBytes(StandardCharsets.UTF_8));
+    }
+    assertThat(cluster.run("job-1", spec("wordcount", "s3://b/old/**", "s3://b/out")).counters().values())
+        .containsEntry(Counters.MAP_INPUT_RECORDS, 1L).containsEntry(Counters.IGNORED_FILES, 2L);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"wordcount", "sort"})
   void eachPartHasTheSameBytesAsWithFiles(String job) throws Exception {

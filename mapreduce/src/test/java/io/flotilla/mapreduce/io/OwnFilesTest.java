@@ -40,7 +40,7 @@ class OwnFilesTest {
   void aFailedJobLeavesWhatOthersHavePutIntoItsOutput() throws Exception {
     OutputFolder output = new OutputFolder(folder.resolve("out"));
     output.prepare("job-1");
-    write(output.part(0));
+    write(output.part(new TaskId("job-1", TaskId.Phase.REDUCE, 0)));
     Path notes = write(folder.resolve("out/notes.txt"));
 
     output.abort("job-1");

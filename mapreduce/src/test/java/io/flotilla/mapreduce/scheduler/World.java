@@ -439,6 +439,7 @@ final class World {
         return new TaskOutcome.Failed("bad record", Optional.of(BAD), false);
       }
       return switch (work) {
+        case TaskWork.MapOnlyWork _ -> throw new AssertionError("these jobs have reducers");
         case TaskWork.MapWork map -> {
           outputs.add(map.id());
           yield new TaskOutcome.MapDone(new Counters(new TreeMap<>(Map.of(Counters.MAP_INPUT_RECORDS, 1L))),

@@ -32,6 +32,7 @@ final class FakeRunner implements TaskRunner {
   /** The outcome of a successful task. */
   static Optional<TaskOutcome> done(TaskWork work) {
     return Optional.of(switch (work) {
+      case TaskWork.MapOnlyWork _ -> throw new AssertionError("these jobs have reducers");
       case TaskWork.MapWork map -> new TaskOutcome.MapDone(Counters.NONE, Collections.nCopies(map.reducers(), 1L));
       case TaskWork.ReduceWork _, TaskWork.TableWork _ -> new TaskOutcome.ReduceDone(Counters.NONE);
     });

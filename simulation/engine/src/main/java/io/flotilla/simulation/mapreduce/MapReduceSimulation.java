@@ -42,9 +42,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Simulates MapReduce on a cluster of three nodes. Each node has the real coordinator and worker, but planning and tasks are
  * simulated. Checks these laws: no attempt is started twice, each part of the output contains every map task's share once, a job that has ended
- * keeps its state, and a job that succeeded has all its parts.
+ * keeps its state, a job that succeeded has all its parts, and one that failed has none.
  */
 public final class MapReduceSimulation {
+  // The jobs with these request ids behave badly.
+  public static final String BAD_RECORDS = "bad-records";
+  public static final String MANY_COUNTERS = "many-counters";
+  public static final String LARGE_PLAN = "large-plan";
+
   private static final int NODES = 3;
   private static final int SLOTS = 2;
   private static final Duration START_LIMIT = Duration.ofMinutes(1);
@@ -59,6 +64,7 @@ public final class MapReduceSimulation {
   private final Map<AttemptId, String> begun = new LinkedHashMap<>();
   private final SortedMap<String, SortedMap<Integer, Set<Integer>>> parts = new TreeMap<>();
   private final Set<String> committed = new HashSet<>();
+  private final Set<String> aborted = new HashSet<>();
   private final SortedMap<String, JobStatus> jobs = new TreeMap<>();
   private Duration taskTime = Duration.ofSeconds(1);
   private double slowTasks;
@@ -158,11 +164,15 @@ public final class MapReduceSimulation {
     world.check(before == null || before.endedMillis().isEmpty() || before.state() == job.state(), "Ended jobs stay so", "%s, then %s",
         before, job);
     jobs.put(job.id(), job);
+    boolean needsAbort = job.state() == JobStatus.State.FAILED && parts.containsKey(job.id());
+    world.check(!needsAbort || aborted.contains(job.id()), "Failed jobs leave no output", "%s", job);
     if (job.state() == JobStatus.State.SUCCEEDED) {
       Set<Integer> all = IntStream.range(0, maps).boxed().collect(Collectors.toSet());
       world.check(committed.contains(job.id()), "Output is complete", "%s is not committed", job);
       Map<Integer, Set<Integer>> written = parts.getOrDefault(job.id(), new TreeMap<>());
-      world.check(written.size() == reducers && written.values().stream().allMatch(all::equals), "Output is complete",
+      boolean isComplete = reducers == 0 ? written.keySet().equals(all)
+          : written.size() == reducers && written.values().stream().allMatch(all::equals);
+      world.check(isComplete, "Output is complete",
           "%s has %s", job, written);
     }
   }
@@ -204,6 +214,15 @@ public final class MapReduceSimulation {
         && runners.get(output.node()).holds(output.attempt());
   }
 
+  static boolean isOf(JobSpec spec, String requestId) {
+    return spec.output().equals("/out/" + requestId);
+  }
+
+  void mapped(TaskWork.MapOnlyWork map) {
+    TaskId task = map.id().task();
+    parts.computeIfAbsent(task.jobId(), _ -> new TreeMap<>()).put(task.number(), Set.of(task.number()));
+  }
+
   void reduced(TaskWork.ReduceWork reduce) {
     Set<Integer> shares = reduce.mapOutputs().stream().map(output -> output.attempt().task().number()).collect(Collectors.toSet());
     require(shares.size() == maps && reduce.mapOutputs().size() == maps, "Each map task's share once",
@@ -216,7 +235,7 @@ public final class MapReduceSimulation {
     @Override
     public JobPlan plan(JobSpec spec, int slots) {
       return new JobPlan(IntStream.range(0, maps).mapToObj(m -> new InputSplit(List.of(new FileRange("/in/" + m, 0, 1)))).toList(),
-          reducers, List.of());
+          reducers, isOf(spec, LARGE_PLAN) ? List.of(new byte[3 << 20]) : List.of());
     }
 
     @Override
@@ -228,6 +247,8 @@ public final class MapReduceSimulation {
     }
 
     @Override
-    public void abortOutput(String jobId, JobSpec spec) {}
+    public void abortOutput(String jobId, JobSpec spec) {
+      aborted.add(jobId);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.simulation.mapreduce;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.MapOutput;
+import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
@@ -59,10 +60,17 @@ final class PlayedTasks implements TaskRunner {
     if (random.nextDouble() < simulation.failures()) {
       return new TaskOutcome.Failed("bad luck", Optional.empty(), false);
     }
+    if (MapReduceSimulation.isOf(work.spec(), MapReduceSimulation.BAD_RECORDS) && work instanceof TaskWork.MapWork && work.badRecords().isEmpty()) {
+      return new TaskOutcome.Failed("bad code", Optional.of(new RecordPosition("/in", 0)), false);
+    }
     return switch (work) {
       case TaskWork.MapWork map -> {
         outputs.add(map.id());
-        yield new TaskOutcome.MapDone(one(Counters.MAP_INPUT_RECORDS), Collections.nCopies(map.reducers(), 1L));
+        yield new TaskOutcome.MapDone(countersOf(map), Collections.nCopies(map.reducers(), 1L));
+      }
+      case TaskWork.MapOnlyWork map -> {
+        simulation.mapped(map);
+        yield new TaskOutcome.MapDone(one(Counters.MAP_INPUT_RECORDS), List.of());
       }
       case TaskWork.ReduceWork reduce -> reduce(reduce);
       case TaskWork.TableWork table -> reduce(table.reduce());
@@ -76,6 +84,13 @@ final class PlayedTasks implements TaskRunner {
     }
     simulation.reduced(reduce);
     return new TaskOutcome.ReduceDone(one(Counters.REDUCE_OUTPUT_RECORDS));
+  }
+
+  /** Each task has one record. */
+  private static Counters countersOf(TaskWork.MapWork map) {
+    Counters counters = one(Counters.MAP_INPUT_RECORDS).plus(map.badRecords().isEmpty() ? Counters.NONE : one(Counters.SKIPPED_RECORDS));
+    return MapReduceSimulation.isOf(map.spec(), MapReduceSimulation.MANY_COUNTERS)
+        ? counters.plus(one("c".repeat(Counters.MAX_BYTES / 3) + map.id().task().number())) : counters;
   }
 
   private static Counters one(String name) {

@@ -10,7 +10,9 @@ import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -32,6 +34,8 @@ public final class MapReduceScenarios {
         of("MR-COPIES", "SlowWorkersAndTwoCopies", LinkConditions.RELIABLE, MapReduceScenarios::slow),
         of("MR-NETWORK", "MessagesLostAndRepeated", LinkConditions.UNRELIABLE, MapReduceScenarios::unreliable),
         of("MR-SYNCS", "JobWithSlowSyncs", LinkConditions.RELIABLE, MapReduceScenarios::slowSyncs),
+        of("MR-UNRULY", "BadJobsBesideAGoodOne", LinkConditions.RELIABLE, MapReduceScenarios::unruly),
+        new Scenario("MR-MAP-ONLY", "JobsWithoutReducers", world -> mapOnly(MapReduceSimulation.start(world, 3 * MAPS, 0))),
         of("MR-CHAOS", "EverythingAtOnce", LinkConditions.UNRELIABLE, MapReduceScenarios::chaos));
   }
 
@@ -109,6 +113,28 @@ public final class MapReduceScenarios {
     jobs.submit("a");
     jobs.submit("b");
     awaitSuccess(jobs, 2);
+  }
+
+  private static void unruly(MapReduceSimulation jobs) {
+    Map<String, String> causes = new TreeMap<>(Map.of(MapReduceSimulation.BAD_RECORDS, "more than half",
+        MapReduceSimulation.MANY_COUNTERS, "counters", MapReduceSimulation.LARGE_PLAN, "too large", "good", "SUCCEEDED"));
+    causes.keySet().forEach(jobs::submit);
+    jobs.world().advance(Duration.ofMillis(jobs.world().random().nextLong(8_000)));
+    jobs.moveCoordinator(anyNode(jobs.world()));
+    awaitEnd(jobs, causes.size());
+    for (JobStatus job : jobs.jobs()) {
+      String result = job.failure().orElse(job.state().name());
+      require(result.contains(causes.get(job.spec().output().substring("/out/".length()))), "Jobs are right or fail", "%s: %s",
+          job.spec().output(), result);
+    }
+  }
+
+  /** The first job loses its coordinator. The second one fails after some of its tasks have committed their parts. */
+  private static void mapOnly(MapReduceSimulation jobs) {
+    jobs.watch();
+    coordinatorLost(jobs);
+    jobs.tasks(TASK, 0, 0.7).submit("b");
+    awaitEnd(jobs, 2);
   }
 
   private static void chaos(MapReduceSimulation jobs) {

@@ -1,0 +1,67 @@
+package io.flotilla.mapreduce.stream;
+
+import io.flotilla.mapreduce.api.TaskContext;
+import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.TaskException;
+import io.flotilla.mapreduce.job.TaskId;
+import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.os.Locales;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Starts the commands of one attempt. Names and parameters reach them only as variables, so a shell never runs them. */
+record Scripts(TaskWork work, MapReduceSettings settings, Runnable beat) {
+  /** {@code source} is the input file of a mapper. */
+  Script start(String role, String command, Optional<String> source, TaskContext<?, ?> context, Script.Pairs pairs) throws IOException {
+    // Without pipefail, only the last command of a pipeline could fail the task.
+    ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(command));
+    for (Map.Entry<String, String> variable : variables(source).entrySet()) {
+      builder.environment().put(variable.getKey(), encodable(variable.getValue()));
+    }
+    builder.environment().merge("PATH", ".", (others, sideFiles) -> others + File.pathSeparator + sideFiles);
+
+    String name = "the " + role + source.map(file -> " of " + file).orElse("");
+    try {
+      return new Script(name, builder.start(), settings.maxRecordBytes(), pairs, new ScriptReports(context::count, System.err::println), beat);
+    } catch (IOException e) {
+      throw new TaskException("%s cannot be started: %s".formatted(name, e.getMessage()), false);
+    }
+  }
+
+  /** Each variable has its current name in Hadoop, and the older one. The ids have Hadoop's form, because scripts take them apart. */
+  private Map<String, String> variables(Optional<String> source) {
+    TaskId task = work.id().task();
+    boolean isMap = task.phase() == TaskId.Phase.MAP;
+    String jobId = task.jobId().replace("job-", "flotilla_");
+    String taskId = String.format(Locale.ROOT, "%s_%s_%06d", jobId, isMap ? "m" : "r", task.number());
+
+    Map<String, String> variables = new HashMap<>();
+    put(variables, "mapreduce_job_id", "mapred_job_id", "job_" + jobId);
+    put(variables, "mapreduce_task_id", "mapred_tip_id", "task_" + taskId);
+    put(variables, "mapreduce_task_attempt_id", "mapred_task_id", "attempt_" + taskId + "_" + work.id().attempt());
+    put(variables, "mapreduce_task_partition", "mapred_task_partition", Integer.toString(task.number()));
+    put(variables, "mapreduce_task_ismap", "mapred_task_is_map", Boolean.toString(isMap));
+    source.ifPresent(file -> put(variables, "mapreduce_map_input_file", "map_input_file", file));
+    variables.putAll(work.spec().withoutOptions().params());
+    return variables;
+  }
+
+  private static void put(Map<String, String> variables, String name, String oldName, String value) {
+    variables.put(name, value);
+    variables.put(oldName, value);
+  }
+
+  /** Otherwise the JVM would pass question marks instead. */
+  private static String encodable(String text) throws TaskException {
+    if (!Charset.forName(Locales.charset()).newEncoder().canEncode(text)) {
+      throw new TaskException("the node's character set, %s, cannot encode \"%s\"; start it with LC_ALL=C.UTF-8"
+          .formatted(Locales.charset(), text), true);
+    }
+    return text;
+  }
+}
