@@ -138,7 +138,7 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
 
   /** Ignores the message if no slot is free or the attempt is already known. The coordinator sends it again if necessary. */
   private void onStart(TaskWork work) {
-    if (running.size() >= setup.slots().getAsInt() 
+    if (running.size() >= setup.slots().getAsInt()
         || !known.computeIfAbsent(work.id().task().jobId(), _ -> new HashSet<>()).add(work.id())) {
       return;
     }
