@@ -81,7 +81,7 @@ public record WorkFolder(Path root) {
   private Path attemptFolder(AttemptId attempt) {
     TaskId task = attempt.task();
     String phase = task.phase() == TaskId.Phase.MAP ? "m" : "r";
-    return jobFolder(task.jobId()).resolve(String.format(Locale.ROOT, "%s-%05d-%d",phase, task.number(), attempt.attempt()));
+    return jobFolder(task.jobId()).resolve(String.format(Locale.ROOT, "%s-%05d-%d", phase, task.number(), attempt.attempt()));
   }
 
   /** Checks the id, because it may come from the network and could otherwise lead to another folder. */
