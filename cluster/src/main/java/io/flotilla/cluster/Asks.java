@@ -1,8 +1,12 @@
 package io.flotilla.cluster;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -34,5 +38,19 @@ public final class Asks {
   public static <T> CompletionStage<List<T>> gather(Stream<CompletionStage<T>> replies) {
     List<CompletableFuture<T>> all = replies.map(CompletionStage::toCompletableFuture).toList();
     return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApply(_ -> all.stream().map(CompletableFuture::join).toList());
+  }
+
+  /** The same, without the replies that have not come. */
+  public static <T> CompletionStage<List<T>> gatherPresent(Stream<CompletionStage<Optional<T>>> replies) {
+    return gather(replies).thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+  }
+
+  /** Asks for each of the ids at once, and waits for all replies. */
+  public static <T> CompletionStage<SortedMap<String, T>> gatherById(Collection<String> ids, Function<String, CompletionStage<T>> ask) {
+    return gather(ids.stream().map(id -> ask.apply(id).thenApply(answer -> Map.entry(id, answer)))).thenApply(answers -> {
+      SortedMap<String, T> byId = new TreeMap<>();
+      answers.forEach(answer -> byId.put(answer.getKey(), answer.getValue()));
+      return byId;
+    });
   }
 }

@@ -6,7 +6,9 @@ import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.backup.save.NodeBackups;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.S3KeyClient;
@@ -166,6 +168,7 @@ final class TestServer implements AutoCloseable {
     RaftClock clock = RaftClock.system();
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     NodeActors actors = NodeActors.remote(system, "none");
+    NodeQuestions questions = new NodeQuestions(system, Contact.unknown("self"), directory, actors, () -> 1);
     CoordinationClient client = new CoordinationClient(store, NO_GROUPS, directory, new ClientTime(system, clock),
         new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
     GroupClient meta = new LocalMeta(2);
@@ -209,9 +212,9 @@ final class TestServer implements AutoCloseable {
         new LogLevelRoutes("n1", Optional.of(new FakeLogLevels()), http.bodies()).routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
-            new Samples(system, directory, actors), http.bodies()).routes(),
+            new Samples(questions), http.bodies()).routes(),
         FakeChecks.routes(),
-        new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
+        new UpgradeRoutes(new Upgrades(questions, NO_GROUPS)).routes(),
         new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
         new OperationsRoutes(cluster, Optional::empty, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),

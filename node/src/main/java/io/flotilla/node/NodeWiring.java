@@ -192,7 +192,7 @@ final class NodeWiring {
 
   private Samples startSamples(NodeContext node) {
     node.spawnBlocking(Samples.keep(node.self().id(), http.load()::sample), Samples.NAME);
-    Samples all = new Samples(system, node.directory(), node.actors());
+    Samples all = new Samples(NodeHealth.questionsOf(node));
     all.startCopying(node.self().id());
     return all;
   }

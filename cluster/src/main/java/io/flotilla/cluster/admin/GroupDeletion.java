@@ -2,8 +2,8 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeAnswer;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -32,7 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class GroupDeletion {
   /** The name of the actor that answers {@link Prepare} on each node. */
   public static final String NAME = "group-deletion";
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final NodeQuestions.Target PREPARER = new NodeQuestions.Target(NAME, Duration.ofSeconds(5));
 
   @Since(RegistryCommand.AsOf.LEVEL)
   public record Prepare(String groupId, long generation, ActorRef<Prepared> replyTo) {}
@@ -41,16 +39,12 @@ public final class GroupDeletion {
   @Since(RegistryCommand.AsOf.LEVEL)
   public record Prepared(Optional<String> obstacle) {}
 
-  private final ActorSystem<?> system;
-  private final ClusterDirectory directory;
-  private final NodeActors actors;
+  private final NodeQuestions questions;
   private final LevelClient levels;
   private final RegistryChanges changes;
 
-  public GroupDeletion(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, LevelClient levels, RegistryChanges changes) {
-    this.system = system;
-    this.directory = directory;
-    this.actors = actors;
+  public GroupDeletion(NodeQuestions questions, LevelClient levels, RegistryChanges changes) {
+    this.questions = questions;
     this.levels = levels;
     this.changes = changes;
   }
@@ -84,10 +78,8 @@ public final class GroupDeletion {
 
   private CompletionStage<Optional<String>> obstacleOn(String node, GroupEntry group) {
     Prepared silent = new Prepared(Optional.of("does not respond, and may still use the group (start it, or drain and remove it)"));
-    return directory.latest().addressOf(node)
-        .map(address -> Asks.<Prepare, Prepared>maybeAsk(system, actors.service(address, NAME),
-            replyTo -> new Prepare(group.id(), group.generation(), replyTo), ANSWER_LIMIT))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+    return questions.<Prepared>ask(node, PREPARER, replyTo -> new Prepare(group.id(), group.generation(), replyTo))
+        .thenApply(NodeAnswer::ifAnswered)
         .thenApply(answer -> answer.orElse(silent).obstacle().map(obstacle -> node + " " + obstacle));
   }
 

@@ -2,8 +2,8 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeAnswer;
+import io.flotilla.cluster.NodeQuestions;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -33,7 +32,7 @@ public final class Samples {
   private static final long KEPT = Duration.ofMinutes(15).dividedBy(INTERVAL);
   private static final Duration OVERLAP = INTERVAL.multipliedBy(3);
   private static final int COPIED_NODES = 9;
-  private static final Duration ASK_LIMIT = Duration.ofMillis(500);
+  private static final NodeQuestions.Target KEEPER = new NodeQuestions.Target(NAME, Duration.ofMillis(500));
 
   /** Rate and latency are those of HTTP requests for keys. The time is that of the node's wall clock. */
   public record Sample(long timeMillis, double requestsPerSecond, double p99Millis, Heap heap, Disk disk) {}
@@ -50,15 +49,11 @@ public final class Samples {
 
   private enum Tick implements Command { INSTANCE }
 
-  private final ActorSystem<?> system;
-  private final ClusterDirectory directory;
-  private final NodeActors actors;
+  private final NodeQuestions questions;
   private final Map<String, List<Sample>> copies = new ConcurrentHashMap<>();
 
-  public Samples(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors) {
-    this.system = system;
-    this.directory = directory;
-    this.actors = actors;
+  public Samples(NodeQuestions questions) {
+    this.questions = questions;
   }
 
   /** The actor that takes and keeps the samples of one node. */
@@ -85,29 +80,29 @@ public final class Samples {
 
   /** Copies the new samples of the nodes that follow this one by id, at an interval. */
   public void startCopying(String self) {
-    system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL.multipliedBy(2),
-        () -> Background.watch("The copying of samples", copy(successorsOf(self))), system.executionContext());
+    questions.system().scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL.multipliedBy(2),
+        () -> Background.watch("The copying of samples", copy(successorsOf(self))), questions.system().executionContext());
   }
 
   private Set<String> successorsOf(String self) {
-    SortedMap<String, String> all = directory.latest().addresses();
+    SortedMap<String, String> all = questions.directory().latest().addresses();
     return Stream.concat(all.tailMap(self).keySet().stream(), all.headMap(self).keySet().stream()).limit(COPIED_NODES)
         .collect(Collectors.toSet());
   }
 
   /** The samples of each node. Those of a node that does not answer end when it last did. */
   public CompletionStage<List<OfNode>> after(long millis) {
-    return copy(directory.latest().addresses().keySet()).thenApply(nodes -> nodes.stream()
+    return copy(questions.directory().latest().addresses().keySet()).thenApply(nodes -> nodes.stream()
         .map(node -> new OfNode(node.id, node.answered, node.samples.stream().filter(sample -> sample.timeMillis > millis).toList())).toList());
   }
 
   private CompletionStage<List<OfNode>> copy(Set<String> wanted) {
-    Map<String, String> addresses = directory.latest().addresses();
+    Map<String, String> addresses = questions.directory().latest().addresses();
     copies.keySet().retainAll(addresses.keySet());
     return Asks.gather(addresses.entrySet().stream().filter(node -> wanted.contains(node.getKey())).map(node -> {
       // A copy may end in the future, if the node's clock was wrong.
       long afterMillis = Math.min(lastMillisOf(copies.getOrDefault(node.getKey(), List.of())), System.currentTimeMillis() - OVERLAP.toMillis());
-      return Asks.<Command, OfNode>maybeAsk(system, actors.service(node.getValue(), NAME), replyTo -> new GetSamples(afterMillis, replyTo), ASK_LIMIT)
+      return questions.<OfNode>ask(node.getKey(), KEEPER, replyTo -> new GetSamples(afterMillis, replyTo)).thenApply(NodeAnswer::ifAnswered)
           .thenApply(answer -> new OfNode(node.getKey(), answer.isPresent(),
               copies.merge(node.getKey(), answer.map(OfNode::samples).orElse(List.of()), Samples::joined)));
     }));

@@ -3,10 +3,9 @@ package io.flotilla.cluster.health;
 import io.flotilla.cluster.Asks;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /** The conditions of this node and of the others. No method needs a disk or a leader. Thread-safe. */
 public interface ClusterHealth {
@@ -17,9 +16,8 @@ public interface ClusterHealth {
   CompletionStage<List<NodeCondition>> conditionsOf(String nodeId);
 
   /** Has an entry for each of the nodes. */
-  default CompletionStage<Map<String, List<NodeCondition>>> survey(Collection<String> nodeIds) {
-    return Asks.gather(nodeIds.stream().map(id -> conditionsOf(id).thenApply(found -> Map.entry(id, found))))
-        .thenApply(all -> all.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  default CompletionStage<SortedMap<String, List<NodeCondition>>> survey(Collection<String> nodeIds) {
+    return Asks.gatherById(nodeIds, this::conditionsOf);
   }
 
   /** Why this node's replica of the group is stalled. */

@@ -1,7 +1,8 @@
 package io.flotilla.cluster.history;
 
-import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,13 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The recent events of all nodes that answer. Several nodes see each event, so it outlasts the failure of one.
@@ -24,8 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param complete false before the upgrade to level 3 is finished. Then only the answering node was asked
  */
 public record History(List<Node> nodes, List<Entry> events, boolean complete) {
-  private static final int FIRST_LEVEL = 3;
-  private static final Duration ASK_LIMIT = Duration.ofMillis(500);
+  private static final NodeQuestions.Target CHRONICLER = new NodeQuestions.Target(Chronicler.NAME, 3, Duration.ofMillis(500));
   /** Nodes notice the same failure or move at slightly different times. */
   private static final Duration SAME_EVENT = Duration.ofSeconds(10);
 
@@ -36,18 +33,11 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
 
   private record Sighting(String node, Event event) {}
 
-  /** An older program would log each question as a message that it cannot read. */
+  /** Another node may answer at an address, if nodes have just moved. */
   public static CompletionStage<History> gather(NodeContext node) {
-    boolean asksAll = node.folderLevel() >= FIRST_LEVEL;
-    Stream<String> others = asksAll ? node.directory().latest().addresses().values().stream() : Stream.empty();
-    Stream<String> addresses = Stream.concat(Stream.of(node.self().address()), others).distinct();
-    return Asks.gather(addresses.map(address -> ask(node, address)))
-        .thenApply(answers -> of(answers.stream().flatMap(Optional::stream).toList(), asksAll));
-  }
-
-  private static CompletionStage<Optional<Chronicler.OfNode>> ask(NodeContext node, String address) {
-    ActorRef<Chronicler.Command> chronicler = node.actors().service(address, Chronicler.NAME);
-    return Asks.maybeAsk(node.system(), chronicler, Chronicler.GetEvents::new, ASK_LIMIT);
+    boolean asksAll = node.folderLevel() >= CHRONICLER.level();
+    return NodeHealth.questionsOf(node).<Chronicler.OfNode>askAll(CHRONICLER, Chronicler.GetEvents::new).thenApply(answers ->
+        of(answers.keySet().stream().flatMap(id -> answers.get(id).ifAnswered().filter(own -> own.id().equals(id)).stream()).toList(), asksAll));
   }
 
   static History of(List<Chronicler.OfNode> answers, boolean complete) {

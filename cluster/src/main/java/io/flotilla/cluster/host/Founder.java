@@ -3,6 +3,7 @@ package io.flotilla.cluster.host;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.host.Founding.Decision;
 import io.flotilla.cluster.host.GroupManager.Command;
 import io.flotilla.cluster.host.GroupManager.GetOrigin;
@@ -13,25 +14,21 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.FolderLevel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Asks the other initial nodes whether a cluster exists, and founds one if {@link Founding} decides so. */
 final class Founder {
-  private static final Duration ORIGIN_LIMIT = Duration.ofMillis(500);
+  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, Duration.ofMillis(500));
 
   private final ActorContext<Command> context;
   private final Settings settings;
-  private final ClusterDirectory directory;
-  private final NodeActors actors;
+  private final NodeQuestions questions;
   private final FolderLevel folder;
   private final IdentityKeeper identity;
   private final LocalReplicas replicas;
@@ -41,8 +38,7 @@ final class Founder {
       IdentityKeeper identity, LocalReplicas replicas) {
     this.context = context;
     this.settings = settings;
-    this.directory = directory;
-    this.actors = actors;
+    this.questions = new NodeQuestions(context.getSystem(), settings.self(), directory, actors, folder::level);
     this.folder = folder;
     this.identity = identity;
     this.replicas = replicas;
@@ -55,19 +51,12 @@ final class Founder {
   }
 
   void askOrigins() {
-    CompletionStage<Map<String, Origin>> all = CompletableFuture.completedFuture(new TreeMap<>());
-    for (String node : initialNodes()) {
-      Optional<ActorRef<Command>> manager = directory.latest().addressOf(node).filter(_ -> !node.equals(settings.self().id()))
-          .map(address -> actors.service(address, GroupManager.NAME));
-      if (manager.isPresent()) {
-        all = all.thenCombine(Asks.<Command, Origin>ask(context.getSystem(), manager.get(), GetOrigin::new, ORIGIN_LIMIT)
-            .handle((answer, _) -> Optional.ofNullable(answer)), (answers, answer) -> {
-              answer.ifPresent(told -> answers.put(node, told));
-              return answers;
-            });
-      }
-    }
-    context.pipeToSelf(all, (answers, _) -> new OriginsReceived(answers));
+    List<String> others = initialNodes().stream().filter(node -> !node.equals(settings.self().id())).toList();
+    context.pipeToSelf(Asks.gatherById(others, node -> questions.<Origin>ask(node, MANAGER, GetOrigin::new)), (answers, _) -> {
+      Map<String, Origin> origins = new TreeMap<>();
+      answers.forEach((node, answer) -> answer.ifAnswered().ifPresent(origin -> origins.put(node, origin)));
+      return new OriginsReceived(origins);
+    });
   }
 
   /** Returns whether the node knows its cluster now. If not, it must ask again. */

@@ -135,7 +135,7 @@ public final class MachineService implements Service {
   /** Removes the group of a machine with its data. See {@link GroupDeletion}. */
   public CompletionStage<AdminReply> deleteGroup(String name) {
     RegistryChanges changes = new RegistryChanges(node.groups(), node.clock());
-    return new GroupDeletion(node.system(), node.directory(), node.actors(), new LevelClient(node.groups()), changes)
+    return new GroupDeletion(NodeHealth.questionsOf(node), new LevelClient(node.groups()), changes)
         .delete(GroupKinds.firstGroupOf(checked(name)));
   }
 

@@ -4,8 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.PeerId;
@@ -16,7 +18,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -59,6 +60,7 @@ public final class VersionRaiser {
   private static final Logger LOG = LoggerFactory.getLogger(VersionRaiser.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final NodeQuestions.Target RAISER = new NodeQuestions.Target(NAME, MachineHeader.LEVEL, LIMIT);
   private static final int UNKNOWN = 0;
 
   private final NodeContext node;
@@ -147,13 +149,8 @@ public final class VersionRaiser {
 
   /** A silent node may return with any code. */
   private CompletionStage<Integer> ask(String member, String machine) {
-    Optional<String> address = node.directory().latest().addressOf(member);
-    if (address.isEmpty()) {
-      return completedFuture(UNKNOWN);
-    }
-    return Asks.<Command, CodeVersion>maybeAsk(node.system(), node.actors().service(address.get(), NAME),
-        replyTo -> new GetCodeVersion(machine, replyTo), LIMIT)
-        .thenApply(answer -> answer.map(CodeVersion::version).orElse(UNKNOWN));
+    return NodeHealth.questionsOf(node).<CodeVersion>ask(member, RAISER, replyTo -> new GetCodeVersion(machine, replyTo))
+        .thenApply(answer -> answer.ifAnswered().map(CodeVersion::version).orElse(UNKNOWN));
   }
 
   private void maybeLog(Started replica, List<String> members, List<Integer> versions) {

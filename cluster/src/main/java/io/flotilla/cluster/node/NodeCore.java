@@ -177,7 +177,7 @@ public final class NodeCore {
     startPlanning(onPlan);
     add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
-    ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
+    ClusterAdmin admin = RegistryAdmin.of(NodeHealth.questionsOf(node), node.groups(),
         manager, reachability, node.clock(), services::lastFailureOf, node.health());
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
@@ -263,7 +263,7 @@ public final class NodeCore {
   }
 
   private UpgradeAdmin startUpgrader(boolean foundsWithWitness) {
-    Upgrades upgrades = new Upgrades(node.system(), node.directory(), node.actors(), node.groups());
+    Upgrades upgrades = new Upgrades(NodeHealth.questionsOf(node), node.groups());
     node.spawnBlocking(Upgrader.create(new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(),
         upgrades, foundsWithWitness)), Upgrader.NAME);
     return upgrades;

@@ -2,7 +2,7 @@ package io.flotilla.cluster.node;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.HealthProtocol;
@@ -30,13 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The one judgement of a node's health. It reads only memory, so it also answers while the disk hangs. Thread-safe. */
 public final class NodeHealth implements ClusterHealth {
-  private static final Duration ASK_LIMIT = Duration.ofMillis(800);
-  private static final Duration QUARANTINE_LIMIT = Duration.ofSeconds(5);
+  private static final NodeQuestions.Target HEALTH = new NodeQuestions.Target(HealthProtocol.NAME, HealthProtocol.LEVEL, Duration.ofMillis(800));
+  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, HealthProtocol.LEVEL, Duration.ofSeconds(5));
 
   private final NodeContext node;
   private final Watchdog watchdog;
@@ -68,6 +67,10 @@ public final class NodeHealth implements ClusterHealth {
 
   public static Throttles throttlesOf(NodeContext node) {
     return node.throttles();
+  }
+
+  public static NodeQuestions questionsOf(NodeContext node) {
+    return new NodeQuestions(node.system(), node.self(), node.directory(), node.actors(), node::folderLevel);
   }
 
   public static ReplicaChecks checksOf(NodeContext node) {
@@ -115,13 +118,11 @@ public final class NodeHealth implements ClusterHealth {
     if (nodeId.equals(node.self().id())) {
       return completedFuture(conditions());
     }
-    Optional<String> address = node.directory().latest().addressOf(nodeId).filter(others::isReachable);
-    if (address.isEmpty() || node.folderLevel() < HealthProtocol.LEVEL) {
+    if (node.directory().latest().addressOf(nodeId).filter(others::isReachable).isEmpty()) {
       return completedFuture(List.of());
     }
-    ActorRef<GetConditions> other = node.actors().service(address.get(), HealthProtocol.NAME);
-    return Asks.<GetConditions, Conditions>maybeAsk(node.system(), other, GetConditions::new, ASK_LIMIT)
-        .thenApply(answer -> answer.map(Conditions::conditions).orElse(List.of()));
+    return questionsOf(node).<Conditions>ask(nodeId, HEALTH, GetConditions::new)
+        .thenApply(answer -> answer.ifAnswered().map(Conditions::conditions).orElse(List.of()));
   }
 
   /**
@@ -132,15 +133,8 @@ public final class NodeHealth implements ClusterHealth {
    *     in time, or cannot be asked at the cluster's level
    */
   public CompletionStage<Boolean> quarantine(String groupId, PeerId replica, String reason) {
-    boolean isLocal = replica.node().equals(node.self().id());
-    Optional<String> address = isLocal ? Optional.of(node.self().address()) : node.directory().latest().addressOf(replica.node());
-    if (address.isEmpty() || (!isLocal && node.folderLevel() < HealthProtocol.LEVEL)) {
-      return completedFuture(false);
-    }
-    ActorRef<QuarantineReplica> manager = node.actors().service(address.get(), GroupManager.NAME);
-    return Asks.<QuarantineReplica, QuarantineOutcome>maybeAsk(node.system(), manager,
-            replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo), QUARANTINE_LIMIT)
-        .thenApply(answer -> answer.map(QuarantineOutcome::isQuarantined).orElse(false));
+    return questionsOf(node).<QuarantineOutcome>ask(replica.node(), MANAGER, replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo))
+        .thenApply(answer -> answer.ifAnswered().map(QuarantineOutcome::isQuarantined).orElse(false));
   }
 
   QuarantineMarks marks() {

@@ -7,7 +7,6 @@ import io.flotilla.raft.actor.SizedStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -38,9 +37,8 @@ final class Survivors {
 
   /** The statuses of the group's replicas on these nodes. Replicas that do not reply in time are left out. */
   CompletionStage<List<SizedStatus>> statuses(String groupId, Set<String> nodes) {
-    return Asks.gather(replicas(groupId, nodes)
-            .map(replica -> Asks.<RaftPeer.Command, SizedStatus>maybeAsk(system, replica, RaftPeer.GetSizedStatus::new, STATUS_LIMIT)))
-        .thenApply(replies -> replies.stream().flatMap(Optional::stream).toList());
+    return Asks.gatherPresent(replicas(groupId, nodes)
+            .map(replica -> Asks.<RaftPeer.Command, SizedStatus>maybeAsk(system, replica, RaftPeer.GetSizedStatus::new, STATUS_LIMIT)));
   }
 
   /** Sends the names of the lost nodes to the group's replicas on {@code nodes}. They replace earlier names. */

@@ -1,6 +1,8 @@
 package io.flotilla.cluster.top;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeAnswer;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.throttle.Waits;
@@ -14,12 +16,11 @@ import io.flotilla.traffic.Usage.Dimension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -34,8 +35,8 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
     List<Usage> rows, List<Waits> throttled) {
   /** Longer than that of other surveys, because the overloaded nodes matter most. */
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
-
-  private record Answer(String node, Optional<Traffic> traffic) {}
+  private static final NodeQuestions.Target TRAFFIC = new NodeQuestions.Target(TopProtocol.NAME, TopProtocol.THROTTLED_LEVEL, ASK_LIMIT);
+  private static final NodeQuestions.Target BUSIEST = new NodeQuestions.Target(TopProtocol.NAME, TopProtocol.LEVEL, ASK_LIMIT);
 
   /** From now on, the node answers surveys. Call this while the node starts. */
   public static void serve(NodeContext node) {
@@ -55,40 +56,35 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
 
   /** The limit applies only to the sums, because a client that spreads its requests may be the busiest on no single node. */
   public static CompletionStage<TopSurvey> gather(NodeContext node, Ranking ranking, int limit) {
-    String self = node.self().id();
-    TreeMap<String, String> addresses = new TreeMap<>(node.directory().latest().addresses());
-    addresses.put(self, node.self().address());
-    List<String> unasked = node.folderLevel() >= TopProtocol.LEVEL ? List.of()
-        : addresses.keySet().stream().filter(id -> !id.equals(self)).toList();
-    unasked.forEach(addresses::remove);
-    return Asks.gather(addresses.keySet().stream().map(id -> ask(node, id, addresses.get(id), ranking)))
-        .thenApplyAsync(answers -> of(answers, unasked, ranking, limit), node.system().executionContext());
+    NodeQuestions questions = NodeHealth.questionsOf(node);
+    return Asks.gatherById(questions.allNodes(), id -> ask(questions, id, ranking))
+        .thenApplyAsync(answers -> of(answers, ranking, limit), node.system().executionContext());
   }
 
-  private static CompletionStage<Answer> ask(NodeContext node, String id, String address, Ranking ranking) {
-    ActorRef<Question> other = node.actors().service(address, TopProtocol.NAME);
-    if (node.folderLevel() >= TopProtocol.THROTTLED_LEVEL || id.equals(node.self().id())) {
-      return Asks.<Question, Traffic>maybeAsk(node.system(), other, replyTo -> new GetTraffic(ranking, replyTo), ASK_LIMIT)
-          .thenApply(traffic -> new Answer(id, traffic));
-    }
-    return Asks.<Question, Busiest>maybeAsk(node.system(), other, replyTo -> new GetBusiest(ranking, replyTo), ASK_LIMIT)
-        .thenApply(busiest -> new Answer(id, busiest.map(only -> new Traffic(only, List.of()))));
+  private static CompletionStage<NodeAnswer<Traffic>> ask(NodeQuestions questions, String id, Ranking ranking) {
+    return questions.<Traffic>ask(id, TRAFFIC, replyTo -> new GetTraffic(ranking, replyTo)).thenCompose(answer -> answer instanceof NodeAnswer.TooOld
+        ? questions.<Busiest>ask(id, BUSIEST, replyTo -> new GetBusiest(ranking, replyTo))
+            .thenApply(busiest -> busiest.map(only -> new Traffic(only, List.of())))
+        : CompletableFuture.completedFuture(answer));
   }
 
-  private static TopSurvey of(List<Answer> answers, List<String> unasked, Ranking ranking, int limit) {
+  private static TopSurvey of(SortedMap<String, NodeAnswer<Traffic>> answers, Ranking ranking, int limit) {
     SortedMap<String, Duration> windows = new TreeMap<>();
     List<String> silent = new ArrayList<>();
+    List<String> unasked = new ArrayList<>();
     List<Usage> rows = new ArrayList<>();
     List<Waits> waits = new ArrayList<>();
-    for (Answer answer : answers) {
-      if (answer.traffic.isPresent()) {
-        windows.put(answer.node, answer.traffic.get().busiest().window());
-        rows.addAll(answer.traffic.get().busiest().rows());
-        waits.addAll(answer.traffic.get().throttled());
-      } else {
-        silent.add(answer.node);
+    answers.forEach((id, answer) -> {
+      switch (answer) {
+        case NodeAnswer.Answered<Traffic>(var traffic) -> {
+          windows.put(id, traffic.busiest().window());
+          rows.addAll(traffic.busiest().rows());
+          waits.addAll(traffic.throttled());
+        }
+        case NodeAnswer.Silent<Traffic> _ -> silent.add(id);
+        case NodeAnswer.TooOld<Traffic> _ -> unasked.add(id);
       }
-    }
+    });
     return new TopSurvey(windows, silent, unasked, ranking.select(Usage.sum(rows), limit), Waits.longest(waits.stream(), limit));
   }
 

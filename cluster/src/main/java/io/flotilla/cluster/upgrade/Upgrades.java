@@ -1,8 +1,8 @@
 package io.flotilla.cluster.upgrade;
 
 import io.flotilla.cluster.Asks;
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeAnswer;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
@@ -15,17 +15,14 @@ import io.flotilla.codec.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The steps that raise a cluster's level. They keep no state, so any node can repeat them at any time. Thread-safe.
@@ -39,19 +36,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class Upgrades implements UpgradeAdmin {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
+  private static final NodeQuestions.Target UPGRADER = new NodeQuestions.Target(Upgrader.NAME, ASK_LIMIT);
+  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, ASK_LIMIT);
   /** The steps start again if the registry changes meanwhile, as it does while replicas or shards move. */
   private static final int MAX_ATTEMPTS = 20;
 
-  private final ActorSystem<?> system;
-  private final ClusterDirectory directory;
-  private final NodeActors actors;
+  private final NodeQuestions questions;
   private final RegistryClient meta;
   private final LevelClient levels;
 
-  public Upgrades(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups) {
-    this.system = system;
-    this.directory = directory;
-    this.actors = actors;
+  public Upgrades(NodeQuestions questions, GroupClient groups) {
+    this.questions = questions;
     this.meta = new RegistryClient(groups);
     this.levels = new LevelClient(groups);
   }
@@ -59,7 +54,7 @@ public final class Upgrades implements UpgradeAdmin {
   @Override
   public CompletionStage<Optional<UpgradeStatus>> status() {
     return readRegistry().thenCompose(read -> read.isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
-        : versions(read.get()).thenCombine(askAll(read.get().groups().keySet(), levels::read),
+        : versions(read.get()).thenCombine(Asks.gatherById(read.get().groups().keySet(), levels::read),
             (nodes, groups) -> Optional.of(new UpgradeStatus(nodes, groups))));
   }
 
@@ -85,7 +80,7 @@ public final class Upgrades implements UpgradeAdmin {
   }
 
   private CompletionStage<AdminReply> raiseFolders(Registry registry, int attempt) {
-    return askAll(nodesOf(registry), node -> ask(node, replyTo -> new Upgrader.RaiseFolder(Level.HIGHEST, replyTo))
+    return Asks.gatherById(nodesOf(registry), node -> ask(node, replyTo -> new Upgrader.RaiseFolder(Level.HIGHEST, replyTo))
         .thenApply(answer -> answer.filter(version -> version.folderLevel() >= Level.HIGHEST)))
         .thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
             .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseMeta(registry, attempt)));
@@ -113,7 +108,7 @@ public final class Upgrades implements UpgradeAdmin {
   }
 
   private CompletionStage<AdminReply> raiseGroups(Collection<String> groups, int level) {
-    return askAll(groups, group -> levels.raise(group, level)).thenApply(raised -> {
+    return Asks.gatherById(groups, group -> levels.raise(group, level)).thenApply(raised -> {
       List<String> left = groups.stream().filter(group -> raised.get(group).orElse(0) < level).toList();
       return left.isEmpty() ? new AdminReply.Done()
           : new AdminReply.InProgress(UpgradeStatus.describeWaiting(left), "cluster/upgrade");
@@ -134,33 +129,18 @@ public final class Upgrades implements UpgradeAdmin {
   }
 
   private CompletionStage<SortedMap<String, Optional<NodeVersion>>> versions(Registry registry) {
-    return askAll(nodesOf(registry), this::versionOf);
+    return Asks.gatherById(nodesOf(registry), this::versionOf);
   }
 
   /** A program of level 1 drops the question for its version, but it answers the one for its origin. */
   private CompletionStage<Optional<NodeVersion>> versionOf(String node) {
-    CompletionStage<Boolean> runs = this.<GroupManager.Command, GroupManager.Origin>ask(node, GroupManager.NAME,
-        GroupManager.GetOrigin::new).thenApply(Optional::isPresent);
+    CompletionStage<Boolean> runs = questions.<GroupManager.Origin>ask(node, MANAGER, GroupManager.GetOrigin::new).thenApply(NodeAnswer.Answered.class::isInstance);
     return ask(node, Upgrader.GetVersion::new).thenCombine(runs,
         (version, isRunning) -> version.or(() -> isRunning ? Optional.of(NodeVersion.ofFirstLevel(node)) : Optional.empty()));
   }
 
   /** Another node may answer at the address, if nodes have just moved. */
-  private CompletionStage<Optional<NodeVersion>> ask(String node, Function<ActorRef<NodeVersion>, Upgrader.Command> question) {
-    return ask(node, Upgrader.NAME, question).thenApply(answer -> answer.filter(version -> version.node().equals(node)));
-  }
-
-  private <Q, A> CompletionStage<Optional<A>> ask(String node, String actor, Function<ActorRef<A>, Q> question) {
-    return directory.latest().addressOf(node)
-        .map(address -> Asks.maybeAsk(system, actors.<Q>service(address, actor), question, ASK_LIMIT))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
-  }
-
-  private static <T> CompletionStage<SortedMap<String, T>> askAll(Collection<String> ids, Function<String, CompletionStage<T>> ask) {
-    return Asks.gather(ids.stream().map(id -> ask.apply(id).thenApply(answer -> Map.entry(id, answer)))).thenApply(answers -> {
-      SortedMap<String, T> byId = new TreeMap<>();
-      answers.forEach(answer -> byId.put(answer.getKey(), answer.getValue()));
-      return byId;
-    });
+  private CompletionStage<Optional<NodeVersion>> ask(String node, Function<ActorRef<NodeVersion>, Object> question) {
+    return questions.ask(node, UPGRADER, question).thenApply(answer -> answer.ifAnswered().filter(version -> version.node().equals(node)));
   }
 }

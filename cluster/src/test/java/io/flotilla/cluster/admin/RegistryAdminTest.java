@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.FakeMeta;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
@@ -92,7 +93,8 @@ class RegistryAdminTest {
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
     GroupClient leveled = request -> Arrays.equals(request.payload(), LevelProtocol.query())
         ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
-    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, leveled, "n1", manager, _ -> isReachable, RaftClock.system(),
+    NodeQuestions questions = new NodeQuestions(asking.system(), meta.contact("n1"), meta.directory, meta.actors, () -> 2);
+    return RegistryAdmin.of(questions, leveled, manager, _ -> isReachable, RaftClock.system(),
         _ -> Optional.empty(), new ScriptedHealth());
   }
 

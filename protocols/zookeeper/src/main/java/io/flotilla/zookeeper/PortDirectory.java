@@ -1,7 +1,9 @@
 package io.flotilla.zookeeper;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the nodes for their ZooKeeper ports, which the registry does not store. Needs no majority. Thread-safe. */
 public final class PortDirectory {
-  private static final String ACTOR = "zookeeper-port-directory";
-  private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
+  private static final NodeQuestions.Target DIRECTORY = new NodeQuestions.Target("zookeeper-port-directory", Duration.ofSeconds(1));
 
   @Since(2)
   public record GetPort(ActorRef<OfNode> replyTo) {}
@@ -38,19 +39,13 @@ public final class PortDirectory {
     node.spawn(Behaviors.<GetPort>receiveMessage(question -> {
       question.replyTo().tell(own);
       return Behaviors.same();
-    }), ACTOR);
+    }), DIRECTORY.actor());
     return new PortDirectory(node);
   }
 
-  /** All nodes that this node knows, ordered by id. */
+  /** All nodes that this node knows, ordered by id. Another node may answer at an address, if nodes have just moved. */
   public CompletionStage<List<OfNode>> askAll() {
-    return Asks.gather(node.directory().latest().addresses().entrySet().stream()
-        .map(known -> ask(known.getKey(), known.getValue())));
-  }
-
-  /** Another node may answer at the address, if nodes have just moved. */
-  private CompletionStage<OfNode> ask(String id, String systemAddress) {
-    return Asks.maybeAsk(node.system(), node.actors().<GetPort>service(systemAddress, ACTOR), GetPort::new, ASK_LIMIT)
-        .thenApply(answer -> answer.filter(port -> port.id().equals(id)).orElse(new OfNode(id, false, Optional.empty())));
+    return NodeHealth.questionsOf(node).<OfNode>askAll(DIRECTORY, GetPort::new).thenApply(answers -> answers.keySet().stream()
+        .map(id -> answers.get(id).ifAnswered().filter(port -> port.id().equals(id)).orElse(new OfNode(id, false, Optional.empty()))).toList());
   }
 }

@@ -1,7 +1,9 @@
 package io.flotilla.zookeeper;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.SessionClient;
@@ -14,15 +16,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the nodes for the clients of sessions, which the tree does not store. Thread-safe. */
 public final class SessionDirectory {
-  private static final int LEVEL = 5;
-  private static final String ACTOR = "zookeeper-session-directory";
-  private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
+  private static final NodeQuestions.Target DIRECTORY = new NodeQuestions.Target("zookeeper-session-directory", 5, Duration.ofSeconds(1));
 
   @Since(5)
   public record FindClients(List<Long> sessionIds, ActorRef<FoundClients> replyTo) {
@@ -50,7 +49,7 @@ public final class SessionDirectory {
       Consumer<List<SessionClient>> answer = clients -> question.replyTo().tell(new FoundClients(clients));
       gateway.ifPresentOrElse(own -> own.findClients(question.sessionIds(), answer), () -> answer.accept(List.of()));
       return Behaviors.same();
-    }), ACTOR);
+    }), DIRECTORY.actor());
     return new SessionDirectory(node);
   }
 
@@ -59,17 +58,9 @@ public final class SessionDirectory {
    * answered. Until all nodes know the question, only this one is asked.
    */
   public CompletionStage<Map<Long, SessionClient>> find(List<Long> sessionIds) {
-    Stream<String> nodes = node.folderLevel() >= LEVEL
-        ? node.directory().latest().addresses().values().stream()
-        : Stream.of(node.self().address());
     BinaryOperator<SessionClient> newer = BinaryOperator.maxBy(Comparator.comparingLong(SessionClient::epoch));
-    return Asks.gather(nodes.map(address -> ask(address, sessionIds))).thenApply(answers -> answers.stream()
-        .flatMap(Optional::stream).flatMap(found -> found.clients().stream())
-        .collect(Collectors.toMap(SessionClient::sessionId, client -> client, newer)));
-  }
-
-  private CompletionStage<Optional<FoundClients>> ask(String systemAddress, List<Long> sessionIds) {
-    return Asks.maybeAsk(node.system(), node.actors().<FindClients>service(systemAddress, ACTOR),
-        replyTo -> new FindClients(sessionIds, replyTo), ASK_LIMIT);
+    return NodeHealth.questionsOf(node).<FoundClients>askAll(DIRECTORY, replyTo -> new FindClients(sessionIds, replyTo))
+        .thenApply(answers -> answers.values().stream().flatMap(answer -> answer.ifAnswered().stream()).flatMap(found -> found.clients().stream())
+            .collect(Collectors.toMap(SessionClient::sessionId, client -> client, newer)));
   }
 }

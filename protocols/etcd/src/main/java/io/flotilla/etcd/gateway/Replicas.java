@@ -64,8 +64,6 @@ public record Replicas(NodeContext node) {
   }
 
   <A> CompletionStage<Optional<A>> ask(String member, Function<ActorRef<A>, RaftPeer.Command> question, Duration limit) {
-    return node.directory().latest().addressOf(member)
-        .map(address -> Asks.maybeAsk(node.system(), node.actors().replica(address, EtcdGroup.ID), question, limit))
-        .orElseGet(() -> completedFuture(Optional.empty()));
+    return NodeHealth.questionsOf(node).askReplica(member, EtcdGroup.ID, question, limit);
   }
 }

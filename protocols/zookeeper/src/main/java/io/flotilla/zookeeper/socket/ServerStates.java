@@ -1,10 +1,8 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.Asks;
-import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
-import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -57,10 +55,6 @@ public record ServerStates(NodeContext node, Gateway gateway, AnswerLatencies la
 
   /** Leaves out the replicas that do not answer. */
   private CompletionStage<List<ReplicaStatus>> statusOf(Stream<String> nodeIds) {
-    ClusterView view = node.directory().latest();
-    return Asks.gather(nodeIds.flatMap(id -> view.addressOf(id).stream())
-        .map(address -> Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(
-            node.system(), node.actors().replica(address, TreeClient.GROUP), RaftPeer.GetStatus::new, REPLICA_LIMIT)))
-        .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+    return Asks.gatherPresent(nodeIds.map(id -> NodeHealth.questionsOf(node).statusOf(id, TreeClient.GROUP, REPLICA_LIMIT)));
   }
 }

@@ -1,0 +1,65 @@
+package io.flotilla.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Asks the actors of nodes, including this one. It needs no leader, and no result completes exceptionally. Thread-safe.
+ *
+ * @param level that of this node's folder. All nodes know the questions up to it
+ */
+public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirectory directory, NodeActors actors, IntSupplier level) {
+  /** An actor that runs on each node, the level from which other nodes may be asked, and the time for an answer. */
+  public record Target(String actor, int level, Duration limit) {
+    /** Is asked at any level. */
+    public Target(String actor, Duration limit) {
+      this(actor, 0, limit);
+    }
+  }
+
+  public <A> CompletionStage<NodeAnswer<A>> ask(String node, Target target, Function<ActorRef<A>, Object> question) {
+    if (!node.equals(self.id()) && level.getAsInt() < target.level) {
+      return completedFuture(new NodeAnswer.TooOld<>());
+    }
+    return send(node, address -> actors.service(address, target.actor), question, target.limit)
+        .thenApply(answer -> answer.isPresent() ? new NodeAnswer.Answered<>(answer.get()) : new NodeAnswer.Silent<>());
+  }
+
+  public <A> CompletionStage<SortedMap<String, NodeAnswer<A>>> askAll(Target target, Function<ActorRef<A>, Object> question) {
+    return Asks.gatherById(allNodes(), node -> ask(node, target, question));
+  }
+
+  public SortedSet<String> allNodes() {
+    SortedSet<String> nodes = new TreeSet<>(directory.latest().addresses().keySet());
+    nodes.add(self.id());
+    return nodes;
+  }
+
+  /** Empty if the node's replica of the group does not answer in time. */
+  public <A> CompletionStage<Optional<A>> askReplica(String node, String groupId, Function<ActorRef<A>, RaftPeer.Command> question,
+      Duration limit) {
+    return send(node, address -> actors.replica(address, groupId), question, limit);
+  }
+
+  public CompletionStage<Optional<ReplicaStatus>> statusOf(String node, String groupId, Duration limit) {
+    return askReplica(node, groupId, RaftPeer.GetStatus::new, limit);
+  }
+
+  private <Q, A> CompletionStage<Optional<A>> send(String node, Function<String, ActorRef<Q>> actorAt, Function<ActorRef<A>, Q> question,
+      Duration limit) {
+    Optional<String> address = node.equals(self.id()) ? Optional.of(self.address()) : directory.latest().addressOf(node);
+    return address.isEmpty() ? completedFuture(Optional.empty()) : Asks.maybeAsk(system, actorAt.apply(address.get()), question, limit);
+  }
+}

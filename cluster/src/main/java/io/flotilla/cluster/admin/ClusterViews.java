@@ -1,0 +1,200 @@
+package io.flotilla.cluster.admin;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.admin.ClusterAdmin.ConditionView;
+import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
+import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
+import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.health.ClusterHealth;
+import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.placement.Tolerance;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.codec.Level;
+import io.flotilla.raft.Failover;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Combines the registry with what the nodes and their replicas say, for operators. Thread-safe. */
+final class ClusterViews {
+  static final Duration STATUS_LIMIT = Duration.ofMillis(800);
+  private static final Duration LOOK_LIMIT = Duration.ofSeconds(2);
+
+  private final NodeQuestions questions;
+  private final RegistryClient meta;
+  private final LevelClient levels;
+  private final ActorRef<GroupManager.Command> manager;
+  private final Reachability reachability;
+  private final ClusterHealth health;
+  /** Whether the cluster is known to have left level 1. A level never falls. */
+  private volatile boolean isRaised;
+
+  ClusterViews(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager, Reachability reachability,
+      ClusterHealth health) {
+    this.questions = questions;
+    this.meta = new RegistryClient(groups);
+    this.levels = new LevelClient(groups);
+    this.manager = manager;
+    this.reachability = reachability;
+    this.health = health;
+  }
+
+  /** The reply of one replica. */
+  private record Reported(ReplicaStatus status, Optional<Long> diskBytes, Optional<Failover> failover) {
+    ReplicaView view() {
+      return new ReplicaView(status.self().node(), status.role(), status.term(), status.commitIndex(), status.lastApplied(),
+          status.lastIndex(), status.snapshotIndex(), diskBytes.map(onDisk -> status.stateSizeBytes() - onDisk), diskBytes, failover);
+    }
+  }
+
+  CompletionStage<List<NodeView>> nodes() {
+    return latest().thenCompose(registry -> tolerances(registry).thenCombine(
+        health.survey(registry.currentNodes().stream().map(NodeEntry::id).toList()),
+        (tolerances, conditions) -> nodeViews(registry, tolerances, conditions)));
+  }
+
+  private String addressOf(NodeEntry node) {
+    return questions.directory().latest().addressOf(node.id()).orElse(node.address());
+  }
+
+  CompletionStage<List<GroupView>> groups() {
+    CompletionStage<Optional<Boolean>> raised = readIsRaised();
+    return latest().thenCompose(registry -> raised.thenCompose(known ->
+        Asks.gather(registry.groups().values().stream().map(group -> groupView(group, known)))));
+  }
+
+  /** Empty if {@code meta} does not reply. */
+  private CompletionStage<Optional<Boolean>> readIsRaised() {
+    return isRaised ? completedFuture(Optional.of(true)) : levels.read(Registry.META).thenApply(level -> {
+      Optional<Boolean> raised = level.map(known -> known > Level.FIRST);
+      if (raised.orElse(false)) {
+        isRaised = true;
+      }
+      return raised;
+    });
+  }
+
+  private CompletionStage<GroupView> groupView(GroupEntry group, Optional<Boolean> known) {
+    // A witness proves the level, so its group shows the failover even while meta has no leader.
+    Optional<Boolean> raised = group.replicas().keySet().stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : known;
+    return Asks.gather(group.replicas().keySet().stream().map(node -> report(node, group.id(), raised))).thenApply(replies -> {
+      SortedMap<String, Reported> byNode = new TreeMap<>();
+      replies.stream().flatMap(Optional::stream).forEach(reply -> byNode.put(reply.status.self().node(), reply));
+      return groupView(group, byNode.values());
+    });
+  }
+
+  /** At level 1 a node may run an older program, and no replica has records on disk. */
+  private CompletionStage<Optional<Reported>> report(String node, String groupId, Optional<Boolean> raised) {
+    return raised.orElse(false) ? sizedReport(node, groupId)
+        : status(node, groupId).thenApply(reply -> reply.map(status -> new Reported(status, raised.map(_ -> 0L), Optional.empty())));
+  }
+
+  private CompletionStage<Optional<Reported>> sizedReport(String node, String groupId) {
+    return questions.<SizedStatus>askReplica(node, groupId, RaftPeer.GetSizedStatus::new, STATUS_LIMIT)
+        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), Optional.of(sized.diskBytes()), sized.failover())));
+  }
+
+  CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
+    String self = questions.self().id();
+    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> sizedReport(self, groupId)))).thenApply(replies -> {
+      SortedMap<String, ReplicaView> byGroup = new TreeMap<>();
+      replies.stream().flatMap(Optional::stream).forEach(reply -> byGroup.put(reply.status.groupId(), reply.view()));
+      return byGroup;
+    });
+  }
+
+  /** The registry. If it cannot be read, returns the version that this node read last, so that operators can still inspect the cluster. */
+  private CompletionStage<Registry> latest() {
+    return meta.read(LOOK_LIMIT).thenCompose(registry -> registry.isPresent() ? completedFuture(registry.get())
+        : hosted().thenApply(GroupManager.Hosted::lastRegistry));
+  }
+
+  private CompletionStage<GroupManager.Hosted> hosted() {
+    return Asks.ask(questions.system(), manager, GroupManager.GetHosted::new, STATUS_LIMIT);
+  }
+
+  private CompletionStage<List<Tolerance>> tolerances(Registry registry) {
+    return Asks.gather(registry.groups().values().stream().map(group -> poll(group).thenApply(replies -> toleranceOf(group, replies))));
+  }
+
+  /** The replicas that reply. Only a group with a witness has a failover, and its cluster is never at level 1. */
+  private CompletionStage<List<Reported>> poll(GroupEntry group) {
+    Set<String> nodes = group.replicas().keySet();
+    Optional<Boolean> raised = nodes.stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : Optional.empty();
+    return Asks.gatherPresent(nodes.stream().map(node -> report(node, group.id(), raised)));
+  }
+
+  /** The status of a replica, or empty if it does not reply in time. */
+  CompletionStage<Optional<ReplicaStatus>> status(String node, String groupId) {
+    return questions.statusOf(node, groupId, STATUS_LIMIT);
+  }
+
+  CompletionStage<Optional<ReplicaStatus>> leaderOf(GroupEntry group) {
+    return poll(group).thenApply(replies -> leader(replies.stream().map(Reported::status).toList()));
+  }
+
+  /** The leader with the highest term, if any. A deposed leader may still report that it is the leader. */
+  private static Optional<ReplicaStatus> leader(Collection<ReplicaStatus> statuses) {
+    return statuses.stream().filter(ReplicaStatus::isLeader).max(Comparator.comparingLong(ReplicaStatus::term));
+  }
+
+  private static GroupView groupView(GroupEntry group, Collection<Reported> replies) {
+    List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
+    long term = statuses.stream().mapToLong(ReplicaStatus::term).max().orElse(0);
+    Members members = group.inForce();
+    List<ReplicaView> replicas = replies.stream().map(Reported::view).toList();
+    return new GroupView(group.id(), leader(statuses).map(status -> status.self().node()), term, List.copyOf(members.voters()),
+        List.copyOf(members.learners()), replicas, group.pinned());
+  }
+
+  private List<NodeView> nodeViews(Registry registry, List<Tolerance> tolerances, Map<String, List<NodeCondition>> conditions) {
+    return registry.currentNodes().stream().map(node -> {
+      List<String> groups = registry.groupsOn(node.id());
+      String state = reachability.isReachable(addressOf(node)) ? "up" : "unreachable";
+      return new NodeView(node.id(), addressOf(node), node.http(), state, groups,
+          groups.stream().mapToInt(registry.shards()::countOf).sum(),
+          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList(), node.zone(),
+          conditions.get(node.id()).stream().map(ConditionView::of).toList());
+    }).toList();
+  }
+
+  /** Only the leader knows whether the membership is joint. */
+  private static Tolerance toleranceOf(GroupEntry group, List<Reported> replies) {
+    List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
+    Function<Stream<PeerId>, Set<String>> nodes = peers -> peers.map(PeerId::node).collect(Collectors.toSet());
+    List<Set<String>> halves = leader(statuses).map(ReplicaStatus::membership)
+        .map(members -> List.of(nodes.apply(members.voters().stream()), nodes.apply(members.outgoing().stream())))
+        .orElse(List.of(group.inForce().voters()));
+    Set<String> upToDate = nodes.apply(statuses.stream()
+        .filter(status -> status.hasCaughtUp() && status.membership().isVoter(status.self())).map(ReplicaStatus::self));
+    boolean failoverWaits = replies.stream().anyMatch(reply -> reply.failover().equals(Optional.of(Failover.WAITING)));
+    return new Tolerance(group.id(), halves, upToDate, leader(statuses).filter(_ -> failoverWaits).map(status -> status.self().node()));
+  }
+}
