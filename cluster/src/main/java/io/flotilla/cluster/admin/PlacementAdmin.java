@@ -87,10 +87,9 @@ public final class PlacementAdmin {
 
   /** Polls, because the registry does not change when a chunk moves. */
   private CompletionStage<AdminReply> awaitChunks(String node, long untilNanos) {
-    return changes.read().thenCompose(read -> read.map(registry -> chunksDrained(registry, node))
-            .orElseGet(new AdminReply.InProgress("the group meta does not respond", "nodes/" + node)::now))
-        .thenCompose(reply -> reply instanceof AdminReply.InProgress && time.until(untilNanos).isPositive()
-            ? time.after(LOOK_AGAIN).thenCompose(_ -> awaitChunks(node, untilNanos)) : reply.now());
+    return time.repeat(() -> changes.read().thenCompose(read -> read.map(registry -> chunksDrained(registry, node))
+            .orElseGet(new AdminReply.InProgress("the group meta does not respond", "nodes/" + node)::now)),
+        LOOK_AGAIN, reply -> reply instanceof AdminReply.InProgress && time.until(untilNanos).isPositive());
   }
 
   private CompletionStage<AdminReply> chunksDrained(Registry registry, String node) {

@@ -36,13 +36,10 @@ public final class BackupService implements Service {
   }
 
   private void awaitRestore() {
-    Background.watch("The wait for a restore", notes.read().exceptionally(_ -> BackupNotes.NONE).thenAccept(known -> {
-      if (known.isRestored()) {
-        LOG.info("The restore has completed, so this node serves clients");
-        node.admission().open();
-      } else {
-        var _ = node.time().after(ASK_AGAIN).thenRun(this::awaitRestore);
-      }
+    var restored = node.time().repeat(() -> notes.read().exceptionally(_ -> BackupNotes.NONE), ASK_AGAIN, known -> !known.isRestored());
+    Background.watch("The wait for a restore", restored.thenRun(() -> {
+      LOG.info("The restore has completed, so this node serves clients");
+      node.admission().open();
     }));
   }
 

@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -33,5 +35,24 @@ public record ClientTime(ActorSystem<?> system, RaftClock clock, Executor inAMil
     CompletableFuture<Void> passed = new CompletableFuture<>();
     system.scheduler().scheduleOnce(delay, () -> passed.complete(null), system.executionContext());
     return passed;
+  }
+
+  /** Repeats the attempt with a pause in between, and returns the first result that needs no other. A failure ends it too. */
+  public <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> attempt, Duration pause, Predicate<T> needsAnother) {
+    CompletableFuture<T> last = new CompletableFuture<>();
+    repeatAfter(CompletableFuture.completedFuture(null), attempt, pause, needsAnother, last);
+    return last;
+  }
+
+  /** A chain of futures would grow with each attempt. */
+  private <T> void repeatAfter(CompletionStage<Void> start, Supplier<CompletionStage<T>> attempt, Duration pause, Predicate<T> needsAnother,
+      CompletableFuture<T> last) {
+    start.thenCompose(_ -> attempt.get()).thenAccept(result -> {
+      if (needsAnother.test(result)) {
+        repeatAfter(after(pause), attempt, pause, needsAnother, last);
+      } else {
+        last.complete(result);
+      }
+    }).handle((_, failure) -> failure != null && last.completeExceptionally(failure));
   }
 }

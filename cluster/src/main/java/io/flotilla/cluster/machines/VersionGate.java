@@ -63,10 +63,7 @@ final class VersionGate implements GroupClient {
 
   /** The same as {@link #read}, but it waits for the version. It polls, because lower levels cannot park the query. */
   CompletionStage<GroupReply> await(long endNanos) {
-    return read(endNanos).thenCompose(version -> {
-      boolean isLast = endNanos - time.nanos() < 2 * POLL_PAUSE.toNanos();
-      return isReached(version) || isLast ? completedFuture(version) : time.after(POLL_PAUSE).thenCompose(_ -> await(endNanos));
-    });
+    return time.repeat(() -> read(endNanos), POLL_PAUSE, version -> !isReached(version) && endNanos - time.nanos() >= 2 * POLL_PAUSE.toNanos());
   }
 
   /**

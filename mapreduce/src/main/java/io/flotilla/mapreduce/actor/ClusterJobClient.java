@@ -47,20 +47,9 @@ public final class ClusterJobClient implements JobClient {
   }
 
   private CompletionStage<JobReply> ask(Function<ActorRef<JobReply>, CoordinatorProtocol> request) {
-    CompletableFuture<JobReply> result = new CompletableFuture<>();
-    askUntil(time.nanos() + maxWait.toNanos(), request, result);
-    return result;
-  }
-
-  private void askUntil(long deadlineNanos, Function<ActorRef<JobReply>, CoordinatorProtocol> request,
-      CompletableFuture<JobReply> result) {
-    askOnce(request).thenAccept(reply -> {
-      if (reply instanceof JobReply.Unavailable && time.until(deadlineNanos).isPositive()) {
-        time.after(ClientTime.RETRY_PAUSE).thenRun(() -> askUntil(deadlineNanos, request, result));
-      } else {
-        result.complete(reply);
-      }
-    });
+    long deadlineNanos = time.nanos() + maxWait.toNanos();
+    return time.repeat(() -> askOnce(request), ClientTime.RETRY_PAUSE,
+        reply -> reply instanceof JobReply.Unavailable && time.until(deadlineNanos).isPositive());
   }
 
   private CompletionStage<JobReply> askOnce(Function<ActorRef<JobReply>, CoordinatorProtocol> request) {
