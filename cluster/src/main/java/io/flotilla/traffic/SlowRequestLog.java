@@ -3,21 +3,16 @@ package io.flotilla.traffic;
 import io.flotilla.text.Printable;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Logs the slow requests of one port: ten at once, and then one per second. Thread-safe. */
 final class SlowRequestLog {
-  private static final int BURST = 10;
-  private static final long NANOS_PER_LINE = Duration.ofSeconds(1).toNanos();
-
   private final Delays disk;
   private final Delays loops;
   private final Consumer<String> log;
-  /** The uptime at which the lines so far no longer count against the limit. */
-  private long paidNanos;
-  private long suppressed;
-  private long count;
+  private final LogLimiter limiter = new LogLimiter(10, Duration.ofSeconds(1));
+  private final AtomicLong count = new AtomicLong();
 
   SlowRequestLog(Delays disk, Delays loops, Consumer<String> log) {
     this.disk = disk;
@@ -26,25 +21,13 @@ final class SlowRequestLog {
   }
 
   void onSlow(ServedRequest request, long uptimeNanos) {
-    maybeAdmit(uptimeNanos).ifPresent(skipped ->
+    count.incrementAndGet();
+    limiter.maybeAdmit(uptimeNanos).ifPresent(skipped ->
         log.accept(lineOf(request, uptimeNanos) + (skipped == 0 ? "" : " suppressed=" + skipped)));
   }
 
-  synchronized long count() {
-    return count;
-  }
-
-  /** If a line is due, returns the number of requests that got none since the last line. */
-  private synchronized OptionalLong maybeAdmit(long uptimeNanos) {
-    count++;
-    if (paidNanos - uptimeNanos > (BURST - 1) * NANOS_PER_LINE) {
-      suppressed++;
-      return OptionalLong.empty();
-    }
-    paidNanos = Math.max(paidNanos, uptimeNanos) + NANOS_PER_LINE;
-    long skipped = suppressed;
-    suppressed = 0;
-    return OptionalLong.of(skipped);
+  long count() {
+    return count.get();
   }
 
   private String lineOf(ServedRequest request, long uptimeNanos) {

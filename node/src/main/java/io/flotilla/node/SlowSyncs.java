@@ -1,29 +1,22 @@
 package io.flotilla.node;
 
+import io.flotilla.traffic.LogLimiter;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/** Decides which slow syncs are logged. Not thread-safe: a node's syncs come one after the other. */
+/** Decides which slow syncs are logged. */
 final class SlowSyncs {
   private static final Duration SLOW = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
 
-  private OptionalLong loggedNanos = OptionalLong.empty();
-  private long unlogged;
+  private final LogLimiter limiter = new LogLimiter(1, Duration.ofSeconds(30));
 
   /** Returns the line for the log, if one is due. */
   Optional<String> onSynced(long takenNanos, long nowNanos) {
     if (takenNanos <= SLOW.toNanos()) {
       return Optional.empty();
     }
-    if (loggedNanos.isPresent() && nowNanos - loggedNanos.getAsLong() < BETWEEN_LINES.toNanos()) {
-      unlogged++;
-      return Optional.empty();
-    }
-    String others = unlogged == 0 ? "" : "; slow syncs that were not logged: " + unlogged;
-    loggedNanos = OptionalLong.of(nowNanos);
-    unlogged = 0;
-    return Optional.of("the disk is slow: a sync took " + Duration.ofNanos(takenNanos).toMillis() + " ms" + others);
+    String line = "the disk is slow: a sync took " + Duration.ofNanos(takenNanos).toMillis() + " ms";
+    return limiter.maybeAdmit(nowNanos).stream()
+        .mapToObj(unlogged -> unlogged == 0 ? line : line + "; slow syncs that were not logged: " + unlogged).findFirst();
   }
 }

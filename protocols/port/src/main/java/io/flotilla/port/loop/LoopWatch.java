@@ -1,5 +1,6 @@
 package io.flotilla.port.loop;
 
+import io.flotilla.traffic.LogLimiter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -32,16 +33,16 @@ public final class LoopWatch {
   private final List<Loop> loops;
   private final Executor spare;
   private final LongConsumer onLag;
-  private final Duration logPause;
+  private final LogLimiter limiter;
   private final Consumer<String> log;
-  private long loggedNanos = System.nanoTime();
 
   LoopWatch(EventLoops loops, Executor spare, LongConsumer onLag, Duration logPause, Consumer<String> log) {
     this.loops = loops.loops();
     this.spare = spare;
     this.onLag = onLag;
-    this.logPause = logPause;
+    this.limiter = new LogLimiter(1, logPause);
     this.log = log;
+    limiter.maybeAdmit(System.nanoTime()); // Begins the first pause.
   }
 
   /** Watches the system's loops until it ends. {@code onLag} gets each sample of a loop's lag, in nanoseconds. */
@@ -63,8 +64,7 @@ public final class LoopWatch {
   }
 
   private void maybeLog(Loop loop, long lagNanos) {
-    if (lagNanos >= LOG_AFTER_NANOS && System.nanoTime() - loggedNanos >= logPause.toNanos()) {
-      loggedNanos = System.nanoTime();
+    if (lagNanos >= LOG_AFTER_NANOS && limiter.maybeAdmit(System.nanoTime()).isPresent()) {
       spare.execute(() -> log.accept("An event loop has been busy for %d ms, so its actors use other threads. It is at %s"
           .formatted(TimeUnit.NANOSECONDS.toMillis(lagNanos), describe(loop.stack()))));
     }
