@@ -87,7 +87,7 @@ public final class RaftCore {
 
   private static Step withRoleChange(RaftState before, Input input, Step step) {
     RaftState after = step.next();
-    boolean changed = !before.role().label().equals(after.role().label())
+    boolean changed = before.role().getClass() != after.role().getClass()
         || before.currentTerm() != after.currentTerm() || !before.leaderId().equals(after.leaderId());
     if (!changed) {
       return step;

@@ -2,6 +2,7 @@ package io.flotilla.metrics;
 
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
 import io.flotilla.raft.Failover;
+import io.flotilla.raft.actor.ReplicaStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -22,7 +23,7 @@ public final class ReplicaGauges {
     add(registry, "last.index", "highest index in the log", ReplicaView::lastIndex);
     add(registry, "snapshot.index", "last index included in the snapshot", ReplicaView::snapshotIndex);
     add(registry, "log.entries", "entries in the log after the snapshot", view -> view.lastIndex() - view.snapshotIndex());
-    add(registry, "leader", "1 if this replica is the leader of its group, otherwise 0", view -> view.role().equals("leader") ? 1 : 0);
+    add(registry, "leader", "1 if this replica is the leader of its group, otherwise 0", view -> ReplicaStatus.isLeader(view.role()) ? 1 : 0);
     add(registry, "failover.waiting", "1 if this replica leads a group with a witness, and no other could take over",
         view -> view.failover().equals(Optional.of(Failover.WAITING)) ? 1 : 0);
     add(registry, "state.memory.bytes", "size of the replica's state in the heap", view -> view.memoryBytes().orElseThrow());

@@ -2,6 +2,8 @@ package io.flotilla.scenarios.compatibility;
 
 import io.flotilla.codec.Since;
 import io.flotilla.scenarios.compatibility.Ledger.Line;
+import io.flotilla.text.KnownTexts;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +39,10 @@ class StoredFormatsTest {
     encoded.all().forEach(format -> today.put(format.subject(), format));
     HandWrittenFormats.all().forEach(format -> today.put(format.subject(), format));
     ShuffleFormats.all(folder).forEach(format -> today.put(format.subject(), format));
+    for (Field text : KnownTexts.class.getFields()) {
+      String subject = "text " + text.getName();
+      today.put(subject, Format.writtenBy(subject, () -> "'" + text.get(null) + "'"));
+    }
 
     // A changed record also spoils the samples of all types that contain it. Their failures would hide the cause.
     List<Line> gone = ledger.lines().stream().filter(line -> !today.containsKey(line.subject())).toList();
@@ -114,6 +120,7 @@ class StoredFormatsTest {
           + "depend on the group's level. " + MORE_STATE;
       case "id" -> "Clients keep these ids across upgrades. Keep reading and writing this form, and give a new form a new "
           + "first byte.";
+      case "text" -> "Programs of other releases look for these very words, so keep them.";
       case "chunk" -> "Chunks stay on the disks, and nodes of two versions must want them in the same places. Give a new form "
           + "a new version in ChunkHeader.";
       case "shuffle" -> "During an upgrade, tasks of two versions work on one job. Keep this form, and give a new one "

@@ -171,7 +171,7 @@ public final class RaftPeer {
         yield onRecovered(found.orElseThrow());
       }
       case Command early -> {
-        refuse(early, replica, "recovering", context.getLog());
+        refuse(early, replica, ReplicaStatus.RECOVERING, context.getLog());
         yield Behaviors.same();
       }
     }, (_, signal) -> onSignal(signal));
@@ -218,7 +218,7 @@ public final class RaftPeer {
   /** The node stops this actor once the mark is durable. A snapshot must not replace the log before that. */
   private Behavior<Command> awaitingQuarantine() {
     return Behaviors.receive((_, command) -> {
-      refuse(command, replica, "stopped", context.getLog());
+      refuse(command, replica, ReplicaStatus.STOPPED, context.getLog());
       return Behaviors.same();
     }, (_, signal) -> onSignal(signal));
   }

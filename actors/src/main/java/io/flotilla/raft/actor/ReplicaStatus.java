@@ -19,12 +19,27 @@ import java.util.Optional;
 public record ReplicaStatus(String groupId, PeerId self, String role, Optional<PeerId> leaderId, long term, long commitIndex,
     long lastApplied, long lastIndex, long snapshotIndex, Membership membership, boolean hasCaughtUp, long stateSizeBytes,
     long logSizeBytes, long inFlightBytes, long waitingReads) {
-  public boolean isLeader() {
+  static final String RECOVERING = "recovering";
+  static final String STOPPED = "stopped";
+
+  public static boolean isLeader(String role) {
     return role.equals("leader");
   }
 
+  public boolean isLeader() {
+    return isLeader(role);
+  }
+
+  public boolean isRecovering() {
+    return role.equals(RECOVERING);
+  }
+
+  public boolean isStopped() {
+    return role.equals(STOPPED);
+  }
+
   public boolean isRunning() {
-    return !role.equals("recovering") && !role.equals("stopped");
+    return !isRecovering() && !isStopped();
   }
 
   /** The status of a replica that is not running, or not yet. */

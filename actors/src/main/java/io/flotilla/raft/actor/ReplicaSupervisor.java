@@ -185,7 +185,7 @@ public final class ReplicaSupervisor {
   }
 
   private Behavior<Command> refuse(RaftPeer.Command command) {
-    RaftPeer.refuse(command, replica, "stopped", context.getLog());
+    RaftPeer.refuse(command, replica, ReplicaStatus.STOPPED, context.getLog());
     return Behaviors.same();
   }
 

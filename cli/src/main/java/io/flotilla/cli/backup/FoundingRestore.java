@@ -9,6 +9,7 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.text.KnownTexts;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -98,7 +99,7 @@ public final class FoundingRestore implements Closeable {
       throw backup.orElseThrow().refusal(bad);
     } catch (CommandFailedException failure) {
       // An earlier 'up' may have been stopped just after the restore.
-      if (!failure.getMessage().equals(Restores.ALREADY_DONE)) {
+      if (!KnownTexts.isAlreadyRestored(failure.getMessage())) {
         throw failure;
       }
     }

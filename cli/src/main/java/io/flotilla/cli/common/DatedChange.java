@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.text.KnownTexts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public final class DatedChange {
   }
 
   private static boolean isOutdated(Answer answer) {
-    return answer.status() == HttpURLConnection.HTTP_CONFLICT && answer.problem().contains(RegistryCommand.AsOf.OUTDATED);
+    return answer.status() == HttpURLConnection.HTTP_CONFLICT && KnownTexts.isOutdated(answer.problem());
   }
 
   /** Sends the change with the same number as before. */

@@ -7,11 +7,11 @@ import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.NodeCondition;
-import io.flotilla.cluster.host.QuarantineMarks;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -65,7 +65,7 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   }
 
   private CompletionStage<AdminReply> checkQuarantine(NodeCondition quarantine) {
-    return (quarantine.detail().contains(QuarantineMarks.NO_COPY) ? refusal(quarantine.text()) : new AdminReply.Done()).now();
+    return (KnownTexts.isCopyFailure(quarantine.detail()) ? refusal(quarantine.text()) : new AdminReply.Done()).now();
   }
 
   /** A quarantined replica must stay in place if no other one could follow it. The node may be too slow to name them. */
@@ -102,7 +102,7 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   }
 
   private AdminReply verdictOn(ReplicaStatus replica) {
-    if (replica.role().equals("stopped")) {
+    if (replica.isStopped()) {
       return refusal("its replica of %s has stopped, and the node's /readyz says why. If the data is damaged or quarantined, %s"
           .formatted(replica.groupId(), BY_EMPTY_FOLDER));
     }

@@ -5,6 +5,7 @@ import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.raft.RoleReason;
+import io.flotilla.text.KnownTexts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,8 +19,6 @@ import org.slf4j.LoggerFactory;
 /** Compares what one node sees with what it saw before, and keeps the latest differences. */
 final class EventLog {
   static final int MAX_EVENTS = 50;
-  /** Separates an event from its reason. */
-  static final String BECAUSE = ", because ";
   private static final Logger LOG = LoggerFactory.getLogger(Chronicler.class);
 
   private final String self;
@@ -53,9 +52,9 @@ final class EventLog {
     Long ledTerm = ledTerms.remove(group);
     if (leads) {
       ledTerms.put(group, term);
-      maybeAddElection(group, self, term, BECAUSE + reason.clause());
+      maybeAddElection(group, self, term, KnownTexts.BECAUSE + reason.clause());
     } else if (ledTerm != null && reason != RoleReason.TRANSFER) {
-      add(Event.Kind.ELECTION, "%s has stopped leading %s in term %s".formatted(self, group, ledTerm) + BECAUSE + reason.clause());
+      add(Event.Kind.ELECTION, "%s has stopped leading %s in term %s".formatted(self, group, ledTerm) + KnownTexts.BECAUSE + reason.clause());
     }
   }
 

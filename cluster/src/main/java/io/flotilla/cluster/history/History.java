@@ -3,6 +3,7 @@ package io.flotilla.cluster.history;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /**
  * The recent events of all nodes that answer. Several nodes see each event, so it outlasts the failure of one.
@@ -53,9 +53,9 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
     List<Entry> entries = new ArrayList<>();
     Map<String, Entry> latest = new HashMap<>();
     // Only the winner of an election knows its reason.
-    Map<String, String> fullTexts = sightings.stream().map(sighting -> sighting.event.text())
-        .filter(text -> text.contains(EventLog.BECAUSE))
-        .collect(Collectors.toMap(text -> text.substring(0, text.indexOf(EventLog.BECAUSE)), text -> text, (first, _) -> first));
+    Map<String, String> fullTexts = new HashMap<>();
+    sightings.stream().map(sighting -> sighting.event.text())
+        .forEach(text -> KnownTexts.beforeReason(text).ifPresent(start -> fullTexts.putIfAbsent(start, text)));
     for (Sighting sighting : sightings) {
       Event event = sighting.event;
       String text = fullTexts.getOrDefault(event.text(), event.text());

@@ -6,6 +6,7 @@ import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.PeerId;
+import io.flotilla.text.KnownTexts;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,6 @@ import java.util.function.Supplier;
  * {@link GroupManager} changes them. The public methods are thread-safe, and read only memory.
  */
 public final class QuarantineMarks {
-  /** A repair recognises a failed copy by these words in the condition. */
-  public static final String NO_COPY = "its data cannot be copied";
-
   /** {@code copy} is the folder to which the replica's data was copied after it had stopped. */
   @Since(HealthProtocol.LEVEL)
   record Mark(PeerId replica, String reason, Optional<String> copy) {}
@@ -56,7 +54,7 @@ public final class QuarantineMarks {
   }
 
   private NodeCondition conditionOf(String groupId, Mark mark) {
-    String obstacle = copyFailure.map(cause -> "; %s (%s)".formatted(NO_COPY, cause)).orElse("");
+    String obstacle = copyFailure.map(cause -> "; %s (%s)".formatted(KnownTexts.NO_COPY, cause)).orElse("");
     return NodeCondition.quarantined(mark.replica().node(), groupId, mark.reason() + obstacle);
   }
 

@@ -8,7 +8,7 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
-import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.event.Level;
@@ -51,6 +51,6 @@ final class RegistryLink {
 
   /** The level was raised after the node had read it. The next poll registers the node with the newer command. */
   private static boolean isOvertakenByRaise(RegistryInput command, RegistryReply.Refused refused) {
-    return command instanceof RegistryCommand.RegisterNode && refused.detail().endsWith(RegistryStateMachine.TOO_OLD);
+    return command instanceof RegistryCommand.RegisterNode && KnownTexts.isTooOld(refused.detail());
   }
 }

@@ -121,7 +121,7 @@ public final class VersionRaiser {
           if (leads && isBelowCode(replica) && node.folderLevel() >= MachineHeader.LEVEL) {
             return maybeRaise(replica, nodesWithData(status.get())).thenApply(_ -> false);
           }
-          return completedFuture(status.filter(own -> own.role().equals("stopped")).isPresent());
+          return completedFuture(status.filter(ReplicaStatus::isStopped).isPresent());
         });
   }
 

@@ -70,7 +70,7 @@ final class LeaderPlan {
     if (Probation.appliesTo(survey.reports().get(move.to()))) {
       return new Action.Waiting("%s was stalled less than %d min ago".formatted(move.to(), Probation.TIME.toMinutes()));
     }
-    if (!move.item().mustLeave() && survey.reports().get(move.to()).uptime().compareTo(WARM_UP) < 0) {
+    if (!move.item().mustLeave() && !Probation.hasWorkedFor(survey.reports().get(move.to()), WARM_UP)) {
       return new Action.Waiting("%s started less than %d s ago".formatted(move.to(), WARM_UP.toSeconds()));
     }
     isQueueing |= Collections.frequency(receivers, move.to()) >= TRANSFERS_PER_NODE;

@@ -25,4 +25,8 @@ public final class Probation {
   static boolean isStalled(NodeReport report) {
     return report.uptime().equals(TIME.negated());
   }
+
+  static boolean hasWorkedFor(NodeReport report, Duration time) {
+    return report.uptime().compareTo(time) >= 0;
+  }
 }

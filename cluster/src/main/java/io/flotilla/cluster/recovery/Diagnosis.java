@@ -39,12 +39,8 @@ final class Diagnosis {
   Diagnosis(Set<String> lost, List<SizedStatus> replies) {
     List<ReplicaStatus> statuses = replies.stream().sorted(BY_LOG).map(SizedStatus::status).toList();
     this.lost = lost;
-    this.running = statuses.stream().filter(status -> !isRestoring(status) && !status.role().equals("stopped")).toList();
-    this.isRestoring = statuses.stream().anyMatch(Diagnosis::isRestoring);
-  }
-
-  private static boolean isRestoring(ReplicaStatus status) {
-    return status.role().equals("recovering");
+    this.running = statuses.stream().filter(ReplicaStatus::isRunning).toList();
+    this.isRestoring = statuses.stream().anyMatch(ReplicaStatus::isRecovering);
   }
 
   boolean hasLeader() {

@@ -2,6 +2,7 @@ package io.flotilla.cluster.registry;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -60,7 +61,7 @@ public sealed interface RegistryCommand extends RegistryInput {
   record AsOf(long number, RegistryCommand command) implements RegistryCommand {
     public static final int LEVEL = 3;
     /** The command line recognises the refusal of a late request by these words. */
-    public static final String OUTDATED = "changed since the request was made";
+    public static final String OUTDATED = KnownTexts.OUTDATED;
   }
 
   record AddGroup(String id, SortedSet<String> voters, String requestId, boolean pins) implements RegistryCommand {

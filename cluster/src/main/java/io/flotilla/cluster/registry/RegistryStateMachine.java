@@ -4,6 +4,7 @@ import io.flotilla.cluster.registry.RegistryReply.Reason;
 import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.machine.RecordStateMachine;
+import io.flotilla.text.KnownTexts;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -11,8 +12,6 @@ import java.util.Optional;
 public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryInput, RegistryReply> {
   public static final String WITNESS_NEEDS_UPGRADE =
       "a witness needs level 2, but the cluster is at level 1; run: flotilla upgrade finish";
-  /** Ends the refusal of a node that has asked to join below the cluster's level. */
-  public static final String TOO_OLD = "an older version cannot join";
 
   /** Approximate memory of one node or group. */
   private static final long ENTRY_BYTES = 1024;
@@ -61,7 +60,7 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
 
   private Outcome<Registry, RegistryReply> tooOld(Registry registry, String node, int highestLevel) {
     return registry.refused(Reason.CONFLICT, "the cluster is at level %d, and %s has asked to join at level %d; %s",
-        level(), node, highestLevel, TOO_OLD);
+        level(), node, highestLevel, KnownTexts.TOO_OLD);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.StateParts;
 import io.flotilla.raft.machine.UnknownEntryException;
 import io.flotilla.raft.machine.layers.LayersSpilling;
+import io.flotilla.text.KnownTexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -18,9 +19,6 @@ import java.util.function.Supplier;
 
 /** The state machine of the group {@code files_1}, without its sessions. */
 public final class NamespaceMachine implements StateMachine {
-  /** Begins the refusal of a command above the group's level. Releases up to 1.1.0 send and look for this very text, so it must not change. */
-  public static final String CANNOT_READ = "the table cannot read the request: ";
-
   private static final int LEVEL_OF_NEEDS_UPGRADE = 3;
   /** The parts of an aborted upload have no readers, so they need no pin. */
   private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new NamespaceCommand.Expire()));
@@ -70,7 +68,7 @@ public final class NamespaceMachine implements StateMachine {
   /** A node of release 1.0.0 could not decode {@link Refusal#NEEDS_UPGRADE}. */
   private static byte[] refusalOf(MalformedException malformed, int level) {
     Refusal refusal = level >= LEVEL_OF_NEEDS_UPGRADE ? Refusal.NEEDS_UPGRADE : Refusal.UNAVAILABLE;
-    return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refusal, CANNOT_READ + malformed.getMessage()));
+    return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refusal, KnownTexts.CANNOT_READ + malformed.getMessage()));
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.NamespaceCommand;
-import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.namespace.NamespaceQuery;
 import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
@@ -14,6 +13,7 @@ import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class NamespaceClient {
   private static NamespaceReply accepted(NamespaceReply reply) {
     if (reply instanceof NamespaceReply.Refused(var refusal, var message)) {
       // Only the text says so if the group is below level 3, or if its replica runs release 1.1.0.
-      boolean needsUpgrade = refusal == Refusal.NEEDS_UPGRADE || message.startsWith(NamespaceMachine.CANNOT_READ);
+      boolean needsUpgrade = refusal == Refusal.NEEDS_UPGRADE || KnownTexts.isAboveLevel(message);
       throw needsUpgrade
           ? Refusal.NEEDS_UPGRADE.because("this needs a higher level than the cluster has; run 'flotilla upgrade finish'")
           : new StoreException(refusal, message);

@@ -11,6 +11,7 @@ import io.flotilla.kv.BackupState;
 import io.flotilla.kv.BackupState.Restore;
 import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -55,7 +56,7 @@ final class RestoreStart {
   private CompletionStage<Answer<Restores.Begun>> start(States states) {
     Optional<String> used = states.first(state -> !state.contents().isUnused());
     if (used.isPresent()) {
-      return conflict(states.any(this::hasRestoredThisBackup) ? Restores.ALREADY_DONE
+      return conflict(states.any(this::hasRestoredThisBackup) ? KnownTexts.ALREADY_RESTORED
           : "the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster"
               .formatted(used.get()));
     }

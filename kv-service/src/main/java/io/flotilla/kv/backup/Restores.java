@@ -20,9 +20,6 @@ import java.util.concurrent.CompletionStage;
  * {@link #finish}. Each step may be repeated. Thread-safe.
  */
 public final class Restores {
-  /** The refusal of a restore that has ended. */
-  public static final String ALREADY_DONE = "this backup has already been restored into the cluster";
-
   private static final long COMMAND_BYTES = 512 * 1024;
 
   /**

@@ -140,7 +140,7 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
   }
 
   private void onMetaStatus(ReplicaStatus status) {
-    boolean leads = status.role().equals("leader");
+    boolean leads = status.isLeader();
     if (!leads && (current.isPresent() || pending.isPresent())) {
       abandon("this node no longer leads meta");
     } else if (leads && current.isEmpty() && pending.isEmpty()) {

@@ -12,12 +12,12 @@ import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.restore.ClusterRestore;
 import io.flotilla.backup.restore.OpenedBackup;
 import io.flotilla.backup.restore.VerifiedBackup;
-import io.flotilla.kv.backup.Restores;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import io.flotilla.text.KnownTexts;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -201,7 +201,7 @@ public final class RestoreSwarm {
         new ClusterRestore(calls, VerifiedBackup.withFiles(backup, new VerifiedBackup.Options(Set.of(), true, false), command), command).run();
       }
     });
-    require(failure.orElse(Restores.ALREADY_DONE).equals(Restores.ALREADY_DONE), REPEATABLE, "the restore is refused: %s", failure);
+    require(failure.stream().allMatch(KnownTexts::isAlreadyRestored), REPEATABLE, "the restore is refused: %s", failure);
     return process.isAlive();
   }
 
