@@ -1,16 +1,24 @@
 package io.flotilla.scenarios.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the offered Java API with {@code api.txt}. */
 class JavaApiTest {
@@ -22,7 +30,36 @@ class JavaApiTest {
     Stream.concat(OfferedClasses.byName().stream(), listed("name", ledger)).sorted()
         .forEach(name -> publicClass(name).map(Signatures::nameOf).ifPresent(today::add));
 
+    for (String subject : undocumentedTypes(today, ledger, manual())) {
+      ledger.forbidden(subject, "This type would become API, but no guide names it. Describe it there, or keep it out of "
+          + "the signatures of the offered classes.");
+    }
     Offer.compare(today, ledger, JavaApiTest::ifGone, JavaApiTest::ifForbidden);
+  }
+
+  @Test
+  void onlyNewTypesNeedAPlaceInTheManual(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("api.txt"), "1 type kv.Old class\n" + Levels.OPEN + " type kv.Listed class\n");
+    List<Offer> today = Stream.of("type kv.Old class", "type kv.Listed class", "type kv.Old$Named enum", "name kv.Name").map(Offer::of).toList();
+    assertThat(undocumentedTypes(today, new Ledger(file), "Use `Old.Named`.")).containsExactly("type kv.Listed class", "name kv.Name");
+  }
+
+  private static List<String> undocumentedTypes(List<Offer> today, Ledger ledger, String manual) {
+    Set<String> words = Pattern.compile("\\W+").splitAsStream(manual).collect(Collectors.toSet());
+    return today.stream().map(Offer::subject).filter(subject -> subject.matches("(type|name) .*"))
+        .filter(subject -> ledger.find(subject).filter(Ledger.Line::isReleased).isEmpty())
+        .filter(subject -> !words.contains(Signatures.classIn(subject).replaceFirst(".*[.$]", ""))).toList();
+  }
+
+  /** The page on the architecture names internal classes. */
+  private static String manual() throws IOException {
+    StringBuilder text = new StringBuilder();
+    try (Stream<Path> pages = Files.list(Path.of("docs"))) {
+      for (Path page : pages.filter(file -> file.toString().endsWith(".md") && !file.endsWith("architecture.md")).toList()) {
+        text.append(Files.readString(page));
+      }
+    }
+    return text.toString();
   }
 
   /** A listed class stays API, even if no guide or example uses it any longer. */
