@@ -182,7 +182,7 @@ final class NodeWiring {
 
   private void announce(NodeLinks links, NodeContext node) {
     node.spawn(links.answering(), LinkProtocol.NAME);
-    node.directory().follow(new LinkGauge(metrics, links::isLinked)::show);
+    node.directory().follow(new LinkGauge(metrics, links::probe)::show);
   }
 
   private void add(ServiceFrontend.Started started) {

@@ -80,7 +80,7 @@ public final class NodeLinks {
     int port = settings.port() == 0 ? server.address().getPort() : settings.port();
     return Behaviors.receiveMessage(question -> {
       SortedMap<String, Boolean> ways = new TreeMap<>();
-      destinations.keySet().forEach(address -> isLinked(address).ifPresent(isLinked -> ways.put(address, isLinked)));
+      destinations.keySet().forEach(address -> probe(address).ifPresent(isLinked -> ways.put(address, isLinked)));
       question.replyTo().tell(new LinkProtocol.Links(port, ways));
       return Behaviors.same();
     });
@@ -90,7 +90,7 @@ public final class NodeLinks {
    * Whether the link to a node works. Empty if this node has not sent to it recently. A missing link is tried again.
    * Otherwise two nodes that rarely talk would be reported for minutes after their firewall was opened.
    */
-  public Optional<Boolean> isLinked(String address) {
+  public Optional<Boolean> probe(String address) {
     Destination destination = destinations.get(address);
     if (destination == null) {
       return Optional.empty();

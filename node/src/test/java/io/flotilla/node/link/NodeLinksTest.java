@@ -82,7 +82,7 @@ class NodeLinksTest {
   void messagesArriveOnceAndInOrderInBothDirections() throws InterruptedException {
     LinkedSystem a = start(PATIENT);
     LinkedSystem b = start(PATIENT);
-    assertThat(a.links.isLinked(b.address)).isEmpty();
+    assertThat(a.links.probe(b.address)).isEmpty();
 
     for (int i = 0; i < 2_000; i++) {
       a.sendByLink(b.address, replies(i, i % 100 == 0 ? 1 << 20 : 10));
@@ -93,7 +93,7 @@ class NodeLinksTest {
 
     assertThat(b.links.maybeSend(a.address, EAR, replies(7, 0))).as("the same connection serves the way back").isTrue();
     assertThat(idOf(a.received.take())).isEqualTo(7);
-    assertThat(a.links.isLinked(b.address)).contains(true);
+    assertThat(a.links.probe(b.address)).contains(true);
     assertThat(a.links.maybeSend(b.address, EAR, replies(0, 2 << 20))).as("larger than a frame of remoting").isFalse();
   }
 
@@ -108,10 +108,10 @@ class NodeLinksTest {
 
     replyTo.tell(replies(1, 0));
     assertThat(idOf(a.received.take())).isEqualTo(1);
-    assertThat(b.links.isLinked(a.address)).contains(true);
+    assertThat(b.links.probe(a.address)).contains(true);
 
     a.loops.close().toCompletableFuture().join();
-    await(() -> !b.links.isLinked(a.address).orElse(false));
+    await(() -> !b.links.probe(a.address).orElse(false));
     replyTo.tell(replies(2, 0));
     assertThat(idOf(a.received.take())).isEqualTo(2);
   }
@@ -133,8 +133,8 @@ class NodeLinksTest {
     LinkedSystem b = start(PATIENT + "flotilla.remoting.silence-timeout = 2 s");
     a.sendByLink(b.address, replies(1, 0));
 
-    await(() -> a.links.isLinked(b.address).equals(Optional.of(false)));
-    await(() -> a.links.isLinked(b.address).equals(Optional.of(true)));
+    await(() -> a.links.probe(b.address).equals(Optional.of(false)));
+    await(() -> a.links.probe(b.address).equals(Optional.of(true)));
   }
 
   /** A link may close while it still has the message. */
@@ -151,7 +151,7 @@ class NodeLinksTest {
     Socket other = connect(node, new Frame.Hello(CLUSTER, played, node.address));
     await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(played, EAR, replies(1, 0)));
 
-    await(() -> !node.links.maybeSend(played, EAR, replies(1, 0)) && node.links.isLinked(played).equals(Optional.of(false)));
+    await(() -> !node.links.maybeSend(played, EAR, replies(1, 0)) && node.links.probe(played).equals(Optional.of(false)));
 
     await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(played, EAR, replies(1, 0)));
   }
