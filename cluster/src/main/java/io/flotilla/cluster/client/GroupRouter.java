@@ -1,5 +1,9 @@
 package io.flotilla.cluster.client;
 
+import static io.flotilla.cluster.client.TickClock.TICK;
+import static io.flotilla.cluster.client.TickClock.TICK_NANOS;
+import static io.flotilla.cluster.client.TickClock.ticks;
+
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupReply.Reason;
@@ -8,7 +12,6 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -46,8 +49,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * <p>The router sends requests in batches. After the first request of a batch, it sends itself a message to flush. This message is processed after
  * everything that was already in the mailbox.
- *
- * <p>A node always has long queries in progress. So while no timeout is near, the router skips its ticks, and counts them afterwards.
  */
 public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Command> {
   public sealed interface Command {}
@@ -79,17 +80,13 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private record Question(GroupState group, String target, long sentTick) {}
 
-  /** The router measures all timeouts in ticks. */
-  private static final Duration TICK = Duration.ofMillis(25);
-  private static final long TICK_NANOS = TICK.toNanos();
   private static final int MAX_SKIPPED_TICKS = 200;
   private static final int MAX_DOUBLINGS = 4;
 
-  private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
   private final Optional<String> self;
   private final NodeActors actors;
-  private final LongSupplier clock;
+  private final TickClock<Command> clock;
   private final IntSupplier level;
   private final RouterRun run;
   private final LocalFollowers followers;
@@ -105,11 +102,6 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private final Map<Long, Question> questions = new LinkedHashMap<>();
   private ClusterView view = ClusterView.EMPTY;
   private long nextId;
-  private long tick;
-  /** When the current tick was due. */
-  private long tickNanos;
-  private boolean ticking;
-  private boolean isSkippingTicks;
   private boolean hasTakenRequest;
   private boolean flushing;
   private boolean closed;
@@ -117,11 +109,10 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private GroupRouter(ActorContext<Command> context, TimerScheduler<Command> timers, RoutingSettings settings, Optional<String> self,
       NodeActors actors, LongSupplier clock, IntSupplier level, RouterRun run) {
     super(context);
-    this.timers = timers;
     this.settings = settings;
     this.self = self;
     this.actors = actors;
-    this.clock = clock;
+    this.clock = new TickClock<>(timers, Tick.INSTANCE, clock);
     this.level = level;
     this.run = run;
     this.followers = new LocalFollowers(clock);
@@ -154,9 +145,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   @Override
   public Behavior<Command> onMessage(Command command) {
-    if (isSkippingTicks) {
-      resumeTicks(command instanceof Tick);
-    }
+    clock.onMessage(command);
     switch (command) {
       case Send(var request, var promise) -> onSend(request, promise);
       case SendAll(var sends) -> sends.forEach(send -> onSend(send.request(), send.promise()));
@@ -193,11 +182,11 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       return;
     }
     GroupState group = groups.computeIfAbsent(request.groupId(), _ -> newGroup());
-    PendingRequest taken = new PendingRequest(request, group, tick + ticks(request.limit()), promise);
+    PendingRequest taken = new PendingRequest(request, group, clock.tick() + ticks(request.limit()), promise);
     requests.add(taken);
     group.onTaken(taken);
     hasTakenRequest = true;
-    startTicking();
+    clock.start();
     if (!request.needsWindow() || group.windowOf(taken).enter(taken)) {
       dispatch(taken);
     }
@@ -255,13 +244,13 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     long id = nextId++;
     GroupRequest request = pending.request;
     long waitMillis = request.waitMillis(longQueryMillis);
-    long owedTick = tick + (waitMillis - longQueryMillis) / TICK.toMillis();
+    long owedTick = clock.tick() + (waitMillis - longQueryMillis) / TICK.toMillis();
     long floor = request.isStale() ? 0 : pending.group.floor().index();
     // The follower may have waited for a dead leader. That time counts as the leader's silence, so a failover takes no longer.
     attempts.put(id, new Attempt(pending, target, pending.localOwedTick.orElse(owedTick), floor, isLocal));
     pending.localOwedTick = isLocal ? OptionalLong.of(owedTick) : OptionalLong.empty();
     if (isLocal) {
-      followers.onSent(request.groupId(), id, (owedTick - tick + silenceTicks) * TICK_NANOS);
+      followers.onSent(request.groupId(), id, (owedTick - clock.tick() + silenceTicks) * TICK_NANOS);
     }
     // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
     int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
@@ -277,7 +266,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     if (!(request instanceof Request.Propose propose) || !hasLocalFollower(group)) {
       return request;
     }
-    if (group.maybeMarkFollowerAsked(tick)) {
+    if (group.maybeMarkFollowerAsked(clock.tick())) {
       group.outboxes().get(self.orElseThrow()).add(new Request.AnswerEarly(nextId++, run.id()), 0);
     }
     return new Request.ProposeFrom(propose, self.orElseThrow(), run.id());
@@ -293,8 +282,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void onFlush() {
     flushing = false;
     for (GroupState group : busy) {
-      if (group.needsLeader() && group.belief().isTimeToAsk(tick)) {
-        group.believe(group.belief().onAsked(tick));
+      if (group.needsLeader() && group.belief().isTimeToAsk(clock.tick())) {
+        group.believe(group.belief().onAsked(clock.tick()));
         group.outboxes().keySet().forEach(replica -> ask(group, replica));
       }
     }
@@ -315,7 +304,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private void ask(GroupState group, String replica) {
     long id = nextId++;
-    questions.put(id, new Question(group, replica, tick));
+    questions.put(id, new Question(group, replica, clock.tick()));
     group.outboxes().get(replica).add(new Request.AskWhetherLeader(id), 0);
   }
 
@@ -363,7 +352,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     }
     group.floor().onReply(reply, attempt.floor, nextId);
     group.believe(group.belief().onReply(attempt.target, pending.request, reply));
-    carryOut(pending, pending.delivery.onReply(reply, tick));
+    carryOut(pending, pending.delivery.onReply(reply, clock.tick()));
   }
 
   private void carryOut(PendingRequest pending, Delivery.Step step) {
@@ -391,7 +380,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private void onHeard(GroupState group, String replica) {
     LeaderBelief before = group.belief();
-    group.believe(before.onHeard(replica, tick));
+    group.believe(before.onHeard(replica, clock.tick()));
     if (before.isSilent() && !group.belief().isSilent()) {
       dispatchWaiting(group);
     }
@@ -399,7 +388,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private void onClaim(GroupState group, String replica, long term) {
     LeaderBelief before = group.belief();
-    LeaderBelief now = before.onClaim(replica, term, tick);
+    LeaderBelief now = before.onClaim(replica, term, clock.tick());
     group.believe(now);
     if (now.hasOtherLeaderThan(before)) {
       requests.stream().filter(pending -> pending.group == group && pending.localOwedTick.isEmpty())
@@ -448,27 +437,17 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   // Time
 
-  private void startTicking() {
-    if (!ticking) {
-      ticking = true;
-      tickNanos = clock.getAsLong();
-      timers.startTimerAtFixedRate(Tick.INSTANCE, TICK);
-    }
-  }
-
   private void onTick() {
-    advance(1);
     if (requests.isEmpty()) {
-      timers.cancel(Tick.INSTANCE);
-      ticking = false;
+      clock.stop();
       questions.clear();
       groups.values().forEach(GroupState::onPause);
       return;
     }
-    requests.stream().filter(pending -> pending.delivery.deadlineTick() <= tick).toList().forEach(this::giveUp);
+    requests.stream().filter(pending -> pending.delivery.deadlineTick() <= clock.tick()).toList().forEach(this::giveUp);
     attempts.values().forEach(attempt -> noteSilence(attempt, silenceTicks));
-    requests.stream().filter(pending -> pending.delivery.retryTick() <= tick).toList().forEach(this::dispatch);
-    questions.values().removeIf(question -> tick - question.sentTick() >= attemptTicks);
+    requests.stream().filter(pending -> pending.delivery.retryTick() <= clock.tick()).toList().forEach(this::dispatch);
+    questions.values().removeIf(question -> clock.tick() - question.sentTick() >= attemptTicks);
     if (busy.stream().anyMatch(group -> group.needsLeader() && group.belief().target().isEmpty())) {
       flushSoon(); // It may be time to ask for the leader again.
     } else if (!hasTakenRequest && !requests.isEmpty()) {
@@ -477,37 +456,23 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     hasTakenRequest = false;
   }
 
-  private void advance(long ticks) {
-    tick += ticks;
-    tickNanos += ticks * TICK_NANOS;
-  }
-
   private void maybeSkipTicks() {
-    long dueTick = tick + MAX_SKIPPED_TICKS;
+    long dueTick = clock.tick() + MAX_SKIPPED_TICKS;
     for (PendingRequest pending : requests) {
       dueTick = Math.min(dueTick, Math.min(pending.delivery.deadlineTick(), pending.delivery.retryTick()));
     }
     for (Attempt attempt : attempts.values()) {
       dueTick = Math.min(dueTick, attempt.owedTick + silenceTicks);
     }
-    if (dueTick > tick + 1 && questions.isEmpty()) {
-      isSkippingTicks = true;
-      timers.startSingleTimer(Tick.INSTANCE, Duration.ofNanos((dueTick - tick) * TICK_NANOS));
+    if (questions.isEmpty()) {
+      clock.skipUntil(dueTick);
     }
-  }
-
-  /** Counts the skipped ticks, except for one that is about to be handled. */
-  private void resumeTicks(boolean isAtTick) {
-    isSkippingTicks = false;
-    long elapsedNanos = Math.max(0, clock.getAsLong() - tickNanos);
-    advance(Math.max(0, elapsedNanos / TICK_NANOS - (isAtTick ? 1 : 0)));
-    timers.startTimerAtFixedRate(Tick.INSTANCE, TICK.minusNanos(elapsedNanos % TICK_NANOS), TICK);
   }
 
   private void noteSilence(Attempt attempt, long enoughTicks) {
     GroupState group = attempt.pending.group;
     if (group.belief().isLeader(attempt.target)) {
-      group.believe(group.belief().onOwedAnswer(attempt.owedTick, tick, enoughTicks));
+      group.believe(group.belief().onOwedAnswer(attempt.owedTick, clock.tick(), enoughTicks));
     }
   }
 
@@ -522,9 +487,5 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void onClose() {
     closed = true;
     List.copyOf(requests).forEach(this::giveUp);
-  }
-
-  private static long ticks(Duration duration) {
-    return Math.max(1, duration.toMillis() / TICK.toMillis());
   }
 }
