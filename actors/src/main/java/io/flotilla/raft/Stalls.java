@@ -10,8 +10,24 @@ import java.util.Optional;
  * <p>A follower shows that it is slow by answering heartbeats with a {@code matchIndex} of 0. That is always true, and
  * the leaders of all versions accept it.
  */
-final class Stalls {
+public final class Stalls {
   private Stalls() {}
+
+  /**
+   * Whether a replica counts as stalled before the stall timeout. A leader commits with its followers while its own disk hangs.
+   * Under load, the unwritten entries would fill its heap by then.
+   */
+  public static boolean leavesEarly(RaftState state, boolean hasTooMuchUnwritten, boolean isHalfwayToStall) {
+    return hasTooMuchUnwritten || (isHalfwayToStall && mayHoldUpCommits(state));
+  }
+
+  /**
+   * Commits need the leader's disk if a follower is far behind, or is a witness. The waiting requests would time out
+   * together with the stall timeout. After the handover, the replica stays aside until its write ends.
+   */
+  private static boolean mayHoldUpCommits(RaftState state) {
+    return state.role() instanceof Role.Leader || state.isStalled();
+  }
 
   static Step onObserved(RaftState before, Observations observed) {
     RaftState state = before.withLiveness(before.liveness().withObserved(observed));

@@ -7,7 +7,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Resting;
-import io.flotilla.raft.Role;
+import io.flotilla.raft.Stalls;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Map;
 import java.util.Optional;
@@ -93,22 +93,10 @@ final class ReplicaMonitor {
     return nanos < replica.settings().raft().heartbeatInterval().toNanos() ? 0 : nanos;
   }
 
-  /**
-   * A leader commits with its followers while its own disk hangs. Under load, the unwritten entries would fill its heap
-   * before the stall timeout, so they count as a stall too.
-   */
   private Health healthOf(RaftState state) {
     budget.useUnwritten(state.commitIndex() > state.writes().durableIndex() ? writeQueue.waitingBytes() : 0);
-    boolean leavesEarly = budget.hasTooMuchUnwritten() || mayHoldUpCommits(state);
+    boolean leavesEarly = Stalls.leavesEarly(state, budget.hasTooMuchUnwritten(), writeQueue.isHalfwayToStall());
     return leavesEarly ? Health.STALLED : replica.watchdog().disk().health().orWorse(machine.health());
-  }
-
-  /**
-   * Commits need the leader's disk if a follower is far behind, or is a witness. The waiting requests would time out
-   * together with the stall timeout. After the handover, the replica stays aside until its write ends.
-   */
-  private boolean mayHoldUpCommits(RaftState state) {
-    return writeQueue.isHalfwayToStall() && (state.role() instanceof Role.Leader || state.isStalled());
   }
 
   void onStep(RaftState next, long nowNanos) {
