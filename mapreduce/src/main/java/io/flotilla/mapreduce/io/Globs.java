@@ -43,7 +43,7 @@ final class Globs {
    * @throws JobRefusedException if a glob is malformed, relative or without a match, or if a file cannot be read
    */
   static List<InputFile> find(List<String> globs, Leftovers leftovers) throws JobRefusedException {
-    SortedMap<String, InputFile> files = new TreeMap<>();
+    Map<String, InputFile> files = new TreeMap<>();
     for (String glob : globs) {
       SortedMap<String, InputFile> found = find(glob, leftovers);
       if (found.isEmpty()) {
