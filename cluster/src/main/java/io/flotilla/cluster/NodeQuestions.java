@@ -29,11 +29,17 @@ public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirector
     }
   }
 
+  /**
+   * A node's id means the process at its address in the view, because this one may be a second process with that id. But this
+   * process answers a question with a level for itself, and does so at any level.
+   */
   public <A> CompletionStage<NodeAnswer<A>> ask(String node, Target target, Function<ActorRef<A>, Object> question) {
-    if (!node.equals(self.id()) && level.getAsInt() < target.level) {
+    boolean isLocal = target.level > 0 && node.equals(self.id());
+    if (!isLocal && level.getAsInt() < target.level) {
       return completedFuture(new NodeAnswer.TooOld<>());
     }
-    return send(node, address -> actors.service(address, target.actor), question, target.limit)
+    Optional<String> address = isLocal ? Optional.of(self.address()) : directory.latest().addressOf(node);
+    return send(address.map(there -> actors.service(there, target.actor)), question, target.limit)
         .thenApply(answer -> answer.isPresent() ? new NodeAnswer.Answered<>(answer.get()) : new NodeAnswer.Silent<>());
   }
 
@@ -50,16 +56,14 @@ public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirector
   /** Empty if the node's replica of the group does not answer in time. */
   public <A> CompletionStage<Optional<A>> askReplica(String node, String groupId, Function<ActorRef<A>, RaftPeer.Command> question,
       Duration limit) {
-    return send(node, address -> actors.replica(address, groupId), question, limit);
+    return send(directory.latest().addressOf(node).map(address -> actors.replica(address, groupId)), question, limit);
   }
 
   public CompletionStage<Optional<ReplicaStatus>> statusOf(String node, String groupId, Duration limit) {
     return askReplica(node, groupId, RaftPeer.GetStatus::new, limit);
   }
 
-  private <Q, A> CompletionStage<Optional<A>> send(String node, Function<String, ActorRef<Q>> actorAt, Function<ActorRef<A>, Q> question,
-      Duration limit) {
-    Optional<String> address = node.equals(self.id()) ? Optional.of(self.address()) : directory.latest().addressOf(node);
-    return address.isEmpty() ? completedFuture(Optional.empty()) : Asks.maybeAsk(system, actorAt.apply(address.get()), question, limit);
+  private <Q, A> CompletionStage<Optional<A>> send(Optional<ActorRef<Q>> actor, Function<ActorRef<A>, Q> question, Duration limit) {
+    return actor.isEmpty() ? completedFuture(Optional.empty()) : Asks.maybeAsk(system, actor.get(), question, limit);
   }
 }

@@ -51,6 +51,14 @@ class NodeQuestionsTest {
     assertThat(ask("n9", GREETER)).isEqualTo(new NodeAnswer.Silent<>());
   }
 
+  @Test
+  void aSecondProcessDoesNotAnswerForTheRegisteredNode() {
+    NodeActors actors = meta.actors.restrictedTo(meta.contact("n1").address()::equals, meta.system().ignoreRef());
+    NodeQuestions second = new NodeQuestions(meta.system(), Contact.unknown("n1"), meta.directory, actors, () -> 3);
+    assertThat(second.<String>ask("n1", new NodeQuestions.Target(GREETER.actor(), GREETER.limit()), Greet::new).toCompletableFuture().join())
+        .isEqualTo(new NodeAnswer.Answered<>("hello"));
+  }
+
   private NodeAnswer<String> ask(String node, NodeQuestions.Target target) {
     return atLevel(3).<String>ask(node, target, Greet::new).toCompletableFuture().join();
   }

@@ -10,6 +10,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import io.flotilla.raft.actor.StateHash;
 import java.time.Duration;
@@ -38,7 +39,7 @@ record HashExchange(NodeContext node) {
 
   /** That of this node's replica. */
   CompletionStage<Optional<ReplicaStatus>> statusOf(String groupId) {
-    return NodeHealth.questionsOf(node).statusOf(node.self().id(), groupId, STATUS_LIMIT);
+    return Asks.maybeAsk(node.system(), node.localReplica(groupId), RaftPeer.GetStatus::new, STATUS_LIMIT);
   }
 
   CompletionStage<HashSurvey> survey(GroupEntry group, long index) {

@@ -134,7 +134,8 @@ public final class Upgrades implements UpgradeAdmin {
 
   /** A program of level 1 drops the question for its version, but it answers the one for its origin. */
   private CompletionStage<Optional<NodeVersion>> versionOf(String node) {
-    CompletionStage<Boolean> runs = questions.<GroupManager.Origin>ask(node, MANAGER, GroupManager.GetOrigin::new).thenApply(NodeAnswer.Answered.class::isInstance);
+    CompletionStage<Boolean> runs =
+        questions.<GroupManager.Origin>ask(node, MANAGER, GroupManager.GetOrigin::new).thenApply(NodeAnswer.Answered.class::isInstance);
     return ask(node, Upgrader.GetVersion::new).thenCombine(runs,
         (version, isRunning) -> version.or(() -> isRunning ? Optional.of(NodeVersion.ofFirstLevel(node)) : Optional.empty()));
   }
