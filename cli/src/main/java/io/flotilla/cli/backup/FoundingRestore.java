@@ -7,7 +7,6 @@ import io.flotilla.backup.restore.OpenedBackup;
 import io.flotilla.backup.restore.VerifiedBackup;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.TerminalContext;
-import io.flotilla.kv.backup.Restores;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.KnownTexts;
 import io.flotilla.work.CommandFailedException;

@@ -1,6 +1,5 @@
 package io.flotilla.zookeeper;
 
-import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
