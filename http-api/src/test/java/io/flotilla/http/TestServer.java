@@ -184,7 +184,7 @@ final class TestServer implements AutoCloseable {
     BackupNotesClient notes = new BackupNotesClient(NO_GROUPS);
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
-        new TableRoutes(tables, http).routes(),
+        new TableRoutes(tables, client, http).routes(),
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
         new BackupRoutes(new NodeBackups(new NodeBackups.Platform(NO_GROUPS, new ClientTime(system, clock),

@@ -2,6 +2,7 @@ package io.flotilla.kv;
 
 import io.flotilla.cluster.register.RegisterClient;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -35,6 +36,14 @@ public interface KvClient extends AutoCloseable {
   /** Executes a batch with the priority of an earlier request. */
   default CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return execute(batch);
+  }
+
+  /**
+   * Only for a node's ports. Stores a refusal as the reply to a write with this first key, unless the session has a reply
+   * already. The result is the session's reply. A client that wraps another one should pass this call on.
+   */
+  default CompletionStage<KvAnswer> refuse(Key firstKey, SessionStamp stamp, KvReply refusal) {
+    return CompletableFuture.completedFuture(refusal);
   }
 
   /** Only for {@code transact}. A client that wraps another one should pass this call on. */

@@ -50,7 +50,7 @@ final class KvFrontend implements ServiceFrontend {
         node::newRandom, BuildInfo.version(), blocking);
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
-        new TableRoutes(store.tables(), http).routes(),
+        new TableRoutes(store.tables(), store.client(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
         new BackupRoutes(new NodeBackups(platform, ClusterParts.of(node), znodeLimits)).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.client.Entry;
 import io.flotilla.client.Family;
 import io.flotilla.client.Flotilla;
 import io.flotilla.client.Lease;
@@ -19,12 +20,20 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.etcd.EtcdCluster;
 import io.flotilla.scenarios.etcd.EtcdPrograms;
 import io.flotilla.scenarios.files.FilesCluster;
+import io.flotilla.spring.FlotillaLockProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.UUID;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +118,44 @@ class FullQuotasTest {
     store.put("shop/3", "");
     flotilla("quota remove shop/");
     assertThat(flotilla("quota list")).doesNotContain("shop/ ");
+  }
+
+  @Test
+  void shedLockExtendsAndUnlocks() throws Exception {
+    // Without care, the text of an instant is shorter at a full second.
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    LockProvider locks = new FlotillaLockProvider(store, "shedlock/");
+    SimpleLock lock = locks.lock(new LockConfiguration(now, "task", Duration.ofHours(1), Duration.ZERO)).orElseThrow();
+    flotilla("quota set shedlock/ --keys 1");
+    awaitFull("shedlock/", true);
+
+    lock.extend(Duration.ofHours(2), Duration.ZERO).orElseThrow().unlock();
+
+    Entry unlocked = store.get("shedlock/task").orElseThrow();
+    assertThat(Instant.parse(unlocked.text().split(" ", 2)[0])).isBefore(now.plus(Duration.ofHours(1)));
+    assertThatItIsRefused(() -> store.execute(Operation.put(unlocked.key(), unlocked.text() + "x").ifRevision(unlocked.revision())), "'shedlock/'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      retried/        | /v1/kv/retried%2Fa/append      | x
+      tables/retried/ | /v1/tables/retried/rows/a      | {"ops":[{"op":"increment","column":"f:n","by":1}]}
+      """)
+  void aRetryGetsTheReplyOfItsFirstAttempt(String prefix, String path, String body) throws Exception {
+    store.table("retried").create(Family.named("f"));
+    String session = UUID.randomUUID().toString();
+    HttpResponse<String> first = nodes.sendJson("n1", "POST", path, body, "Flotilla-Session", session, "Flotilla-Sequence", "1");
+    flotilla("quota set %s --keys 1".formatted(prefix));
+    awaitFull(prefix, true);
+
+    assertThat(first.statusCode()).as(first.body()).isEqualTo(200);
+    assertThat(nodes.sendJson("n2", "POST", path, body, "Flotilla-Session", session, "Flotilla-Sequence", "1").body()).isEqualTo(first.body());
+    assertThat(nodes.sendJson("n2", "POST", path, body, "Flotilla-Session", session, "Flotilla-Sequence", "2").statusCode()).isEqualTo(403);
+
+    flotilla("quota set %s --keys 100".formatted(prefix));
+    awaitFull(prefix, false);
+    assertThat(nodes.sendJson("n3", "POST", path, body, "Flotilla-Session", session, "Flotilla-Sequence", "2").body())
+        .as("a late copy of the refused write").contains("a full quota has refused this write");
   }
 
   @Test

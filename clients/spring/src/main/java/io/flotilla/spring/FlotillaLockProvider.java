@@ -6,7 +6,10 @@ import io.flotilla.client.Flotilla;
 import io.flotilla.client.FlotillaException;
 import io.flotilla.client.Operation;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,6 +29,9 @@ import net.javacrumbs.shedlock.support.Utils;
  * last from a second to a day, and may end late, which would skip the next run.
  */
 public final class FlotillaLockProvider implements ExtensibleLockProvider, AutoCloseable {
+  /** It has a fixed length, because a full quota lets only a value pass that is no longer than the current one. */
+  private static final DateTimeFormatter END = new DateTimeFormatterBuilder().appendInstant(9).toFormatter(Locale.ROOT);
+
   private final Flotilla store;
   private final String prefix;
   private final OpenLocks open = new OpenLocks();
@@ -126,7 +132,7 @@ public final class FlotillaLockProvider implements ExtensibleLockProvider, AutoC
   }
 
   private Operation put(LockConfiguration lock, Instant end) {
-    return Operation.put(prefix + lock.getName(), end + " " + Utils.getHostname());
+    return Operation.put(prefix + lock.getName(), END.format(end) + " " + Utils.getHostname());
   }
 
   private static Instant endOf(Entry lock) {

@@ -1,7 +1,6 @@
 package io.flotilla.http.store;
 
 import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
@@ -20,6 +19,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.coordination.CoordinationClient;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class KvRoutes {
   private final HttpSettings settings;
   private final Bodies bodies;
   private final ThrottledCalls throttled;
-  private final QuotaGuard quotas;
+  private final Quotas quotas;
   private final PageAnswers pages;
 
   KvRoutes(CoordinationClient client, ClusterDirectory directory, HttpContext http) {
@@ -42,7 +42,7 @@ final class KvRoutes {
     this.settings = http.settings();
     this.bodies = http.bodies();
     this.throttled = http.throttled();
-    this.quotas = http.quotas();
+    this.quotas = new Quotas(http.quotas(), client);
     this.pages = new PageAnswers(http.system().executionContext());
   }
 
@@ -188,8 +188,8 @@ final class KvRoutes {
   }
 
   private Function<KvRequest.Write, CompletionStage<KvReply>> writerOf(WriteHeaders headers) {
-    var writer = headers.writer(client);
-    return write -> Quotas.ifRoom(quotas, write, () -> writer.apply(write));
+    Optional<SessionStamp> stamp = headers.stamp();
+    return write -> quotas.execute(write, stamp);
   }
 
   private static Precondition precondition(Call call, QueryParameters query) {

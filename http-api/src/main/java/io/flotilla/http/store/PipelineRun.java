@@ -1,6 +1,5 @@
 package io.flotilla.http.store;
 
-import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.cluster.throttle.Ticket;
@@ -32,7 +31,7 @@ final class PipelineRun {
 
   private final KvClient client;
   private final ThrottledCalls throttled;
-  private final QuotaGuard quotas;
+  private final Quotas quotas;
   private final Call call;
   private final RequestReport report;
   private final LineAnswer answer;
@@ -44,7 +43,7 @@ final class PipelineRun {
   PipelineRun(KvClient client, HttpContext http, Call call, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
     this.client = client;
     this.throttled = http.throttled();
-    this.quotas = http.quotas();
+    this.quotas = new Quotas(http.quotas(), client);
     this.call = call;
     this.report = call.request().report();
     this.answer = answer;
@@ -90,8 +89,7 @@ final class PipelineRun {
   }
 
   private CompletionStage<KvReply> send(Accepted line) {
-    return Quotas.ifRoom(quotas, line.operation(), () -> line.stamp().isPresent()
-        ? client.execute((KvRequest.Write) line.operation(), line.stamp().get()) : client.execute(line.operation()));
+    return line.operation() instanceof KvRequest.Write write ? quotas.execute(write, line.stamp()) : client.execute(line.operation());
   }
 
   private void onReply(int index, Accepted line, KvReply reply) {

@@ -16,6 +16,8 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvClient;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.quota.KeyGrowth;
 import io.flotilla.kv.row.Mutation;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code /v1/tables}. A caller needs the permission for the prefix of the table's keys. */
 public final class TableRoutes {
@@ -47,12 +50,14 @@ public final class TableRoutes {
   private final Tables tables;
   private final Catalog catalog;
   private final HttpContext http;
+  private final Quotas quotas;
   private final PageAnswers pages;
 
-  public TableRoutes(Tables tables, HttpContext http) {
+  public TableRoutes(Tables tables, KvClient client, HttpContext http) {
     this.tables = tables;
     this.catalog = Catalog.of(tables);
     this.http = http;
+    this.quotas = new Quotas(http.quotas(), client);
     this.pages = new PageAnswers(http.system().executionContext());
   }
 
@@ -201,8 +206,11 @@ public final class TableRoutes {
     headers.checkUnconditional("not allowed for a row; put a check into the mutation instead");
     checkLacks(call, INCARNATION, REVISION);
     Optional<SessionStamp> stamp = headers.stamp();
-    return mutation -> Quotas.unless(KeyGrowth.obstacleTo(name, row, mutation, http.quotas()),
-        () -> stamp.isPresent() ? table.mutate(row, mutation, stamp.get()) : table.mutate(row, mutation));
+    return mutation -> {
+      Supplier<CompletionStage<Mutated>> send = () -> stamp.isPresent() ? table.mutate(row, mutation, stamp.get()) : table.mutate(row, mutation);
+      return KeyGrowth.obstacleTo(name, row, mutation, http.quotas())
+          .map(full -> quotas.refuseUnlessAnswered(full, Key.of(TableKeys.ofRow(name, row)), stamp, send)).orElseGet(send);
+    };
   }
 
   /** Refuses the request unless the caller may read the table, or write it if the method is not GET. */

@@ -60,6 +60,11 @@ public abstract class GuardedClient implements KvClient {
   }
 
   @Override
+  public CompletionStage<KvAnswer> refuse(Key firstKey, SessionStamp stamp, KvReply refusal) {
+    return guard(() -> client.refuse(firstKey, stamp, refusal), UNKNOWN);
+  }
+
+  @Override
   public Contender newContender() {
     Contender contender = client.newContender();
     return new Contender() {

@@ -8,6 +8,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
@@ -94,6 +95,15 @@ final class RoutedClient implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return executeAlone(batch, Optional.empty(), new KeyWait(context).with(claim)).thenApply(KvAnswer::toReply);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> refuse(Key firstKey, SessionStamp stamp, KvReply refusal) {
+    // The deletion only routes the refusal, also to a full group. No key has its revision.
+    WriteCommand command = new WriteCommand(stamp, stamp.sequence(), bounds, new KvRequest.Delete(firstKey, new KvRequest.Condition.RevisionIs(0)));
+    byte[] payload = KvCommand.CODEC.encode(new KvCommand.Refuse(command, refusal));
+    return new RoutedCall(context, new Attempts.Encoded(command.write(), Optional.of(command), payload, true), new KeyWait(context), false,
+        Forwarder.NONE).start();
   }
 
   @Override

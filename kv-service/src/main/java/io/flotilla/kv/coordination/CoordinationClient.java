@@ -108,6 +108,11 @@ public final class CoordinationClient implements KvClient {
   }
 
   @Override
+  public CompletionStage<KvAnswer> refuse(Key firstKey, SessionStamp stamp, KvReply refusal) {
+    return store.refuse(firstKey, stamp, refusal);
+  }
+
+  @Override
   public Contender newContender() {
     return store.newContender();
   }
