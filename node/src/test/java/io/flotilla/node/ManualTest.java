@@ -83,7 +83,7 @@ class ManualTest {
     }
   }
 
-  /** Some metrics exist only with TLS, or after a move, a check or a job with a failed task. */
+  /** Some metrics exist only with TLS, or after a move, a quota, a check or a job with a failed task. */
   private void compareMetrics() throws IOException {
     List<String> documented = rowsOf("metrics.md", METRIC_ROW)
         .map(row -> "%s %s %s".formatted(row.group(1), row.group(2), namesIn(row.group(3), Pattern.compile("`(\\w+)`")))).toList();
@@ -91,6 +91,7 @@ class ManualTest {
     Path tooDeep = Files.writeString(folder.resolve("too-deep"), "a".repeat(200_000) + "\n"); // The pattern overflows the stack.
     expect("GET", "/readyz", "");
     expect("POST", "/v1/shards/s1/move", "{'group':'g2'}");
+    expect("PUT", "/v1/quotas/a", "{'keys':1}");
     for (Path input : List.of(text, tooDeep)) {
       expect("POST", "/v1/mapreduce/jobs",
           "{'job':'grep','params':{'pattern':'(a|b)*o'},'input':['%s'],'output':'%<s.out'}".formatted(input));
