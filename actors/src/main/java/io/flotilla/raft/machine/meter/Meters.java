@@ -33,8 +33,8 @@ public final class Meters {
   private final Source source;
   private long number;
   private Meter[] meters = {};
-  /** For each meter, the highest end among it and the earlier ones. So a change passes no meters that lie wholly before it. */
-  private byte[][] reaches = {};
+  /** For each meter, the nearest earlier one with a higher end, or -1. So a change skips the neighbours of its own ranges. */
+  private int[] outer = {};
 
   public Meters(Source source) {
     this.source = source;
@@ -48,11 +48,17 @@ public final class Meters {
 
   /** The numbers are negative for a record that is removed. */
   public void add(byte[] key, long bytes, long keys) {
-    for (int i = lastStartingUpTo(key); i >= 0 && Arrays.compareUnsigned(key, reaches[i]) < 0; i--) {
-      if (Arrays.compareUnsigned(key, meters[i].range().end()) < 0) {
-        meters[i] = meters[i].changed(key, new Amount(bytes, keys));
-      }
+    for (int i = lastEndingAfter(key, lastStartingUpTo(key)); i >= 0; i = lastEndingAfter(key, i - 1)) {
+      meters[i] = meters[i].changed(key, new Amount(bytes, keys));
     }
+  }
+
+  private int lastEndingAfter(byte[] key, int upToIndex) {
+    int i = upToIndex;
+    while (i >= 0 && Arrays.compareUnsigned(meters[i].range().end(), key) <= 0) {
+      i = outer[i];
+    }
+    return i;
   }
 
   private int lastStartingUpTo(byte[] key) {
@@ -86,8 +92,7 @@ public final class Meters {
 
   /** Whether a change of this key concerns a meter, now or later. */
   public boolean covers(byte[] key) {
-    int last = lastStartingUpTo(key);
-    return last >= 0 && Arrays.compareUnsigned(key, reaches[last]) < 0;
+    return lastEndingAfter(key, lastStartingUpTo(key)) >= 0;
   }
 
   // Commands
@@ -164,10 +169,9 @@ public final class Meters {
   public void restore(Readings readings) {
     number = readings.number();
     meters = readings.meters().toArray(Meter[]::new);
-    reaches = new byte[meters.length][];
+    outer = new int[meters.length];
     for (int i = 0; i < meters.length; i++) {
-      byte[] end = meters[i].range().end();
-      reaches[i] = i > 0 && Arrays.compareUnsigned(reaches[i - 1], end) > 0 ? reaches[i - 1] : end;
+      outer[i] = lastEndingAfter(meters[i].range().end(), i - 1);
     }
   }
 }
