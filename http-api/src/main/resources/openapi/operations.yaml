@@ -12,6 +12,8 @@ paths:
       summary: Check that the node needs no restart
       description: The status is 503 if a state machine has hung for 60 stall timeouts, and the disk has not.
       security: []
+      parameters:
+        - $ref: '#/components/parameters/ProbeTimeout'
       responses:
         '200':
           description: The status is `alive`.
@@ -27,6 +29,8 @@ paths:
       summary: Check that all replicas and services of the node work
       description: Otherwise the status is 503 with `reasons`, `groupsWithoutLeader`, `groupsToRepair` and `removed`.
       security: []
+      parameters:
+        - $ref: '#/components/parameters/ProbeTimeout'
       responses:
         '200':
           description: The status is `ready`.
@@ -42,6 +46,8 @@ paths:
       summary: Check that the node can serve the groups that have a leader
       description: Like `/readyz`, but groups without a leader do not count as long as one group of the node has a leader.
       security: []
+      parameters:
+        - $ref: '#/components/parameters/ProbeTimeout'
       responses:
         '200':
           description: The status is `ready`.
@@ -116,6 +122,12 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 
 components:
+  parameters:
+    ProbeTimeout:
+      name: timeout
+      in: query
+      description: The client's own time limit, which kubectl adds to each URL. It has no effect on the node.
+      schema: {type: string}
   schemas:
     Health:
       type: object

@@ -26,6 +26,8 @@ import java.util.function.UnaryOperator;
 /** {@code /livez}, {@code /readyz}, {@code /metrics}: for orchestrators and monitoring. */
 public final class OperationsRoutes {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=UTF-8";
+  /** kubectl adds its own time limit to each URL, and enforces it itself. */
+  private static final String CLIENT_TIMEOUT = "timeout";
 
   private final ClusterAdmin admin;
   private final Supplier<Optional<String>> whyNotAlive;
@@ -56,7 +58,7 @@ public final class OperationsRoutes {
   }
 
   private CompletionStage<Response> livez(Call call) {
-    call.query();
+    call.query(CLIENT_TIMEOUT);
     return CompletableFuture.completedFuture(
         whyNotAlive.get().map(reason -> Answers.problem(Problem.unavailable(reason, 1))).orElseGet(() -> status("alive")));
   }
@@ -66,7 +68,7 @@ public final class OperationsRoutes {
   }
 
   private CompletionStage<Response> readyz(Call call, UnaryOperator<ClusterAdmin.Readiness> purpose) {
-    call.query();
+    call.query(CLIENT_TIMEOUT);
     return admin.readiness().thenApply(purpose).thenApply(readiness -> {
       List<String> reasons = readiness.withServices(whyNotReady.get()).reasons();
       return reasons.isEmpty() ? status("ready") : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1)
