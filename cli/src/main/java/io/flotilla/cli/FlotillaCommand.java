@@ -60,7 +60,7 @@ final class FlotillaCommand {
       QuotaCommand.class, BackupCommand.class, RestoredCommand.class, RecoverCommand.class, CheckReplicasCommand.class, ZkCommand.class,
       EtcdCommands.class, LogLevelCommand.class, TablesCommand.class,
       TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, SimulateCommand.class,
-      CompletionCommand.class);
+      MakeCachesCommand.class, CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 
   static final class Version implements IVersionProvider {

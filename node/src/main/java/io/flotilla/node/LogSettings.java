@@ -3,6 +3,7 @@ package io.flotilla.node;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -57,6 +58,9 @@ record LogSettings(Format format, Optional<Threshold> level) {
     QueuedAppender.targetsOf(root).forEach(appender -> {
       if (format == Format.JSON && appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
         stream.setEncoder(new JsonLines());
+      }
+      if (appender instanceof ConsoleAppender<ILoggingEvent> console && console.getTarget().equals("System.err") && SystemdPriorities.areRead()) {
+        console.setEncoder(new SystemdPriorities(console.getEncoder()));
       }
     });
   }

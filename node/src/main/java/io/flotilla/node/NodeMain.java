@@ -53,6 +53,9 @@ public final class NodeMain implements Callable<Integer> {
   @Option(names = "--insecure", description = "listen beyond loopback without TLS (flotilla.insecure = on)")
   private boolean insecure;
 
+  @Option(names = "--check", description = "only check the settings, and open neither the data folder nor a port")
+  private boolean onlyChecks;
+
   @Option(names = "-D", paramLabel = "KEY=VALUE", description = "override a setting (flotilla.… or pekko.…)")
   private Map<String, String> settings = new LinkedHashMap<>();
 
@@ -139,6 +142,10 @@ public final class NodeMain implements Callable<Integer> {
     try {
       arguments = arguments();
       NodeSettings node = NodeSettings.from(operatorConfig(arguments), moreServices);
+      if (onlyChecks) {
+        spec.commandLine().getOut().println("The settings are valid.");
+        return 0;
+      }
       try (DataDirectory folder = DataDirectory.open(node.folder(), node.self().id())) {
         ListeningPorts.check(node);
         warnUnlessHeapFits();
@@ -208,7 +215,8 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   private int fail(String reason, int status) {
-    spec.commandLine().getErr().println(logsJson ? JsonLines.lastLine(reason) : "flotilla node: " + Printable.lines(reason));
+    String line = logsJson ? JsonLines.lastLine(reason) : "flotilla node: " + Printable.lines(reason);
+    spec.commandLine().getErr().println(SystemdPriorities.ofError(line));
     spec.commandLine().getErr().flush();
     return status;
   }

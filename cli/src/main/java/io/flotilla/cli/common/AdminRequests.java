@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,15 @@ public final class AdminRequests {
     if (!failures.isEmpty()) {
       throw new CommandFailedException(String.join("; ", failures));
     }
+  }
+
+  /** The answer of each endpoint, in their order. */
+  public Map<URI, Endpoints.Answer> askEach(Request request) throws IOException {
+    Map<URI, Endpoints.Answer> answers = new LinkedHashMap<>();
+    for (Endpoints node : endpoints.open().each()) {
+      answers.put(node.firstNode(), node.send(request));
+    }
+    return answers;
   }
 
   /** Reads the registry, for a change of a node, a group or a shard. */

@@ -212,6 +212,10 @@ public final class Endpoints {
     return nodes.stream().map(node -> new Endpoints(List.of(node), timeout, trusted, tokens)).toList();
   }
 
+  URI firstNode() {
+    return nodes.getFirst();
+  }
+
   /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */
   public Answer untilAnswered(Request request, PrintWriter err) throws InterruptedException {
     for (boolean isFirst = true;; isFirst = false) {
