@@ -72,7 +72,8 @@ class BadInputTest {
         row("GET /v1/kv?prefx=a", "", "", 400, "'prefx'", "prefix, start, end, limit, cursor, consistency"),
         row("GET /v1/kv?prefix=%FF", "", "", 400, "prefix", "not UTF-8"),
         row("GET /v1/kv?start=" + "k".repeat(4097), "", "", 400, "start: 4097 bytes", "at most 4096"),
-        row("GET /livez?verbose=1", "", "", 400, "'verbose'", "has no parameters"),
+        row("GET /livez?verbose=1", "", "", 400, "'verbose'", "must be one of timeout"),
+        row("GET /metrics?verbose=1", "", "", 400, "'verbose'", "has no parameters"),
         // Conditions.
         row("PUT /v1/kv/a", "If-Match: 7", "x", 400, "If-Match: must be", "not 7", "double quotes"),
         row("PUT /v1/kv/a", "If-Match: \"7\" \"8\"", "x", 400, "If-Match: must be", "double quotes"),
