@@ -11,7 +11,10 @@ RUN chmod -R a+rX /opt/flotilla
 
 FROM eclipse-temurin:25-jre
 COPY --from=files /opt/flotilla /opt/flotilla
-RUN ln -s /opt/flotilla/bin/flotilla /usr/local/bin/flotilla && install -d -o 10001 -g 10001 /var/lib/flotilla
+# OpenShift runs a container as any user in the group 0.
+RUN ln -s /opt/flotilla/bin/flotilla /usr/local/bin/flotilla && install -d -o 10001 -g 0 -m 775 /var/lib/flotilla
+# Without the caches, a container only starts more slowly. Their trial run may be too slow for an emulated processor.
+RUN flotilla make-caches || true
 
 # A numeric UID, so that Kubernetes can verify that the user is not root.
 USER 10001:10001
@@ -28,10 +31,11 @@ ENV FLOTILLA_REMOTING_BIND_HOST=0.0.0.0
 ENV FLOTILLA_MAPREDUCE_SHUFFLE_BIND_HOST=0.0.0.0
 ENV FLOTILLA_MAPREDUCE_SHUFFLE_PORT=7356
 ENV FLOTILLA_LINKS_PORT=7357
+ENV FLOTILLA_FILES_CHUNKS_PORT=7358
 # For commands that run in the container.
 ENV FLOTILLA_ENDPOINT=http://127.0.0.1:8080
 
-# HTTP, remoting, map output and links.
-EXPOSE 8080 7355 7356 7357
+# HTTP, remoting, map output, links and chunks.
+EXPOSE 8080 7355 7356 7357 7358
 ENTRYPOINT ["/opt/flotilla/bin/flotilla"]
 CMD ["node"]

@@ -1,4 +1,5 @@
 # Three nodes on one machine, for trying Flotilla. Build the image first: see the Dockerfile.
+# For another protocol, also pass its file: -f compose-etcd.yml, -f compose-zookeeper.yml or -f compose-s3.yml.
 #
 # INSECURE: the nodes have no TLS and no access control. Every user of this machine and every container in the nodes'
 # network can read and change everything, and run code on the nodes. So the ports are published only on loopback.
@@ -17,7 +18,7 @@ x-node: &node
   init: true
   restart: unless-stopped
   stop_grace_period: 90s
-  mem_limit: 2g
+  mem_limit: 4g
   ulimits: { nofile: 65536 }
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

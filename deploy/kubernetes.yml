@@ -1,4 +1,5 @@
-# Three nodes with TLS and access control. They need the secret flotilla-tls: see docs/deploy.md.
+# Three nodes with REST, TLS and access control. They need the secret flotilla-tls: see docs/deploy.md.
+# The chart in helm/ also offers etcd, ZooKeeper and S3.
 
 # Gives each pod a stable DNS name.
 apiVersion: v1
@@ -114,8 +115,8 @@ spec:
             - { name: links, containerPort: 7357 }
           # No CPU limit, because a throttled leader misses its heartbeats.
           resources:
-            requests: { cpu: "1", memory: 2Gi }
-            limits: { memory: 2Gi }
+            requests: { cpu: "1", memory: 4Gi }
+            limits: { memory: 4Gi }
           startupProbe:
             httpGet: { scheme: HTTPS, port: https, path: /livez }
             periodSeconds: 2

@@ -61,6 +61,11 @@ public final class Release {
     return Files.createDirectories(caches.resolve("flotilla/releases"));
   }
 
+  /** The built checkout. */
+  public Path home() {
+    return home;
+  }
+
   /** The class path of the release's node or command line. */
   public String classPath(Program program) {
     return program.classPath(home);

@@ -82,6 +82,8 @@ class DeployFilesTest {
     assertThat(image.lines().getFirst()).contains(name);
     assertThat(Compose.read().services().findValuesAsText("image")).containsOnly(name);
     assertThat(manifests.pod().getContainers().getFirst().getImage()).endsWith("/" + name);
+    assertThat(Files.readAllLines(Image.DEPLOY.resolve("helm/Chart.yaml")))
+        .contains("version: " + BuildInfo.version(), "appVersion: " + BuildInfo.version());
   }
 
   @ParameterizedTest(name = "{1}")

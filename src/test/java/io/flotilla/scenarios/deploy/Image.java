@@ -1,6 +1,5 @@
 package io.flotilla.scenarios.deploy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +27,5 @@ record Image(List<String> lines) {
         .forEach(setting -> all.put(setting[0], setting[1].replaceAll("^\"|\"$", "")));
     all.putAll(ofContainer);
     return all;
-  }
-
-  /** The words of {@code ENTRYPOINT} or {@code CMD}. In any other form than JSON, a shell would get the signals. */
-  List<String> wordsOf(String instruction) throws IOException {
-    return List.of(new ObjectMapper().readValue(argumentsOf(instruction).getLast(), String[].class));
   }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.snakeyaml.engine.v2.api.Load;
@@ -77,16 +76,6 @@ record Manifests(List<HasMetadata> objects) {
 
   PodSpec pod() {
     return set().getSpec().getTemplate().getSpec();
-  }
-
-  List<String> podNames() {
-    return IntStream.range(0, set().getSpec().getReplicas())
-        .mapToObj(number -> set().getMetadata().getName() + "-" + number).toList();
-  }
-
-  /** The name that the cluster's DNS has for a pod. */
-  String hostOf(String pod) {
-    return "%s.%s.%s.svc".formatted(pod, set().getSpec().getServiceName(), NAMESPACE);
   }
 
   /** As in Kubernetes, {@code $(NAME)} can refer only to an earlier variable. */

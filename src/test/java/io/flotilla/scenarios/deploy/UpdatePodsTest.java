@@ -2,48 +2,82 @@ package io.flotilla.scenarios.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.scenarios.cluster.Cli;
-import java.io.File;
-import java.nio.file.Files;
+import io.flotilla.http.BuildInfo;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Program;
+import io.flotilla.scenarios.cluster.Release;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code deploy/update-pods} against a script in place of kubectl. A replaced pod is ready five ticks after its eviction. */
+/** Upgrades a cluster from the manifest of 1.3.0 to today's, with two mistakes on the way. */
 @Tag("slow")
-@Tag("tools")
+@Tag("deploy")
 class UpdatePodsTest {
-  private static final Path TOOLS = Path.of("src/test/resources/kubernetes").toAbsolutePath();
+  private static final String IMAGE = "registry.invalid/flotilla:" + BuildInfo.version();
 
-  /** Each pod is given by its revision, and the tick from which it is ready. */
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', value = {
-      "all are ready          | old 0  | old 0  | old 0  | 0 | flotilla-0 at 0, flotilla-1 at 5, flotilla-2 at 10",
-      "a new one is down      | new 7  | old 0  | old 0  | 0 | flotilla-1 at 7, flotilla-2 at 12",
-      "an old one is broken   | old 0  | old 99 | old 0  | 0 | flotilla-1 at 0, flotilla-0 at 5, flotilla-2 at 10",
-      "two are down           | old 99 | old 99 | old 0  | 1 | ''",
-      "a new one stays down   | old 0  | old 0  | new 99 | 1 | ''",
-      "all are up to date     | new 0  | new 0  | new 0  | 0 | ''"})
-  void aPodIsStoppedOnlyWhileAllOthersAreReady(String name, String first, String second, String third, int status, String evictions,
-      @TempDir Path folder) throws Exception {
-    String[] pods = {first, second, third};
-    for (int number = 0; number < pods.length; number++) {
-      Files.writeString(folder.resolve("flotilla-" + number), pods[number].replace(" ", " -1 ") + "\n");
+  private Sandbox sandbox;
+
+  @Test
+  void itUpgradesAClusterAndRepairsFailedRollouts(@TempDir Path folder) throws Exception {
+    try (Sandbox started = new Sandbox(folder)) {
+      sandbox = started;
+      buildImages(Release.ofLevel(5));
+      sandbox.run("\"$SCRIPTS/kubernetes.sh\"\n" + Manual.blockWith("/CN=my-ca") + Manual.blockWith("create namespace"));
+      installWithAWrongImageFirst();
+      Load load = Load.start(sandbox);
+
+      applyAWrongImage();
+      String output = sandbox.run("kubectl -n shop apply -f deploy/kubernetes.yml\ndeploy/update-pods -n shop");
+
+      assertThat(output).containsSubsequence("replacing flotilla-0, which does not work", "replacing flotilla-1\n", "replacing flotilla-2\n",
+          "All 3 pods are up to date and ready.");
+      assertThat(sandbox.log("stops").lines()).hasSize(3).allMatch(stop -> stop.endsWith(" status=143 down="));
+      sandbox.run("fl upgrade finish\nfl quota set needs-level-6/ --keys 1");
+      load.stop();
+      load.assertThatNothingIsLostIn("shop");
+      assertThat(sandbox.run("kubectl get --raw '/api/v1/namespaces/shop/pods/https:flotilla-0:8080/proxy/readyz' --request-timeout=20s")).contains("ready");
     }
-    Files.writeString(folder.resolve("tick"), "0");
-    Files.createFile(folder.resolve("evictions"));
-    ProcessBuilder script = new ProcessBuilder(Image.DEPLOY.resolve("update-pods").toAbsolutePath().toString(), "-n", "shop");
-    script.directory(folder.toFile()).environment().merge("PATH", TOOLS.toString(), (old, tools) -> tools + File.pathSeparator + old);
+  }
 
-    Cli.Result result = Cli.run(script);
+  /** The release's build has no archive, so this arranges its files in the same way. */
+  private void buildImages(Release old) throws IOException, InterruptedException {
+    sandbox.addImage(IMAGE);
+    sandbox.run("""
+        release='%s'
+        mkdir -p old/{bin,conf,lib/cli} && cd old
+        cp -r "$release"/{deploy,LICENSE,dist/licenses} .
+        cp "$release/flotilla" bin
+        cp "$release"/{application.conf,node/jvm/node.options,cli/jvm/*.options} conf
+        (IFS=: node='%s' commands='%s'; cp "$release/node/jvm/start-node" $node lib; cp $commands lib/cli)
+        """.formatted(old.home(), old.classPath(Program.NODE), old.classPath(Program.COMMAND)));
+    sandbox.buildImage("old", "registry.invalid/flotilla:1.3.0");
+  }
 
-    assertThat(String.join(", ", Files.readAllLines(folder.resolve("evictions")))).as(name).isEqualTo(evictions);
-    assertThat(result.status()).as(result.err()).isEqualTo(status);
-    assertThat(result.out()).contains(status == 0 ? "All 3 pods are up to date and ready." : "waiting for /readyz of flotilla-");
-    if (third.equals("new 99")) {
-      assertThat(result.out()).contains("waiting for /readyz of flotilla-2; do not stop flotilla-0 flotilla-1");
-    }
+  private void installWithAWrongImageFirst() throws IOException, InterruptedException {
+    sandbox.run("""
+        sed s/flotilla:1.3.0/flotila:1.3.0/ old/deploy/kubernetes.yml | kubectl -n shop apply -f -
+        kubectl -n shop wait --for='jsonpath={.status.replicas}=3' statefulset/flotilla --timeout=5m
+        kubectl -n shop apply -f old/deploy/kubernetes.yml
+        deploy/update-pods -n shop
+        fl access add alice --admin --token > alice.token
+        """);
+  }
+
+  /** The script replaces one pod, and must then leave the others alone. */
+  private void applyAWrongImage() throws IOException, InterruptedException {
+    sandbox.run("""
+        sed s,/flotilla:,/flotila:, deploy/kubernetes.yml | kubectl -n shop apply -f -
+        deploy/update-pods -n shop &> "$SANDBOX/logs/update-pods" &
+        echo $! > update-pods.pid
+        """);
+    Await.until("the script waits", () -> sandbox.log("update-pods").contains("waiting for /readyz of flotilla-0; do not stop flotilla-1 flotilla-2"));
+    sandbox.run("""
+        is_stuck() { kubectl -n shop get pod flotilla-0 | grep ImagePullBackOff; }
+        eventually is_stuck
+        kill "$(cat update-pods.pid)"
+        """);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Tests the files in {@code deploy/} without a container engine. {@code Image} and {@code Manifests} read them, and a
- * {@code Container} runs their commands and variables with the unpacked archive, on a loopback address of its own.
+ * Tests the files in {@code deploy/}. {@code Image} and {@code Manifests} only read them. The slow tests run the manual's commands in a
+ * {@code Sandbox}, where the scripts of {@code src/test/resources/deploy} stand in for the container engine and the kubelet.
  */
 package io.flotilla.scenarios.deploy;

@@ -1,0 +1,7 @@
+apiVersion: v2
+name: flotilla
+description: A strongly consistent store with REST and the protocols of etcd, ZooKeeper and S3. See docs/deploy.md.
+version: 1.4.0
+appVersion: 1.4.0
+# For the time limit of a probe's own.
+kubeVersion: ">=1.28.0-0"
