@@ -38,6 +38,7 @@ class ManualNamesTest {
       "Downgrade", "RangeStream", "etcdHighCommitDurations", "SessionClosedRequireAuth", // etcd and ZooKeeper
       "CanonicalRequestBytes", "StringToSignBytes", "Language", "strict-origin", // S3 and HTTP
       "etcd.external", "requiredDuringSchedulingIgnoredDuringExecution", "ReadWritePaths", // Kubernetes and systemd
+      "tls.issuer.name", "flotilla-metrics", // the Helm chart
       "short-lease", "cluster.json.damaged", "flotilla.client.calls.retries", "flotilla.client.waits.retries",
       "flotilla.mapreduce.folders.0");
   private static final Pattern FOREIGN = Pattern.compile(
