@@ -37,7 +37,7 @@ class HelmTest {
       load.stop();
       load.assertThatNothingIsLostIn("shop");
       restoreInAnotherNamespace(load);
-      uninstall();
+      uninstallAndReinstall(load);
     }
   }
 
@@ -158,12 +158,14 @@ class HelmTest {
     assertThat(sandbox.run("fl status")).doesNotContain("spare");
   }
 
-  private void uninstall() throws IOException, InterruptedException {
+  /** A pod is down, so the others would wait forever if they did not notice the uninstallation. */
+  private void uninstallAndReinstall(Load load) throws IOException, InterruptedException {
     sandbox.run("""
         touch /run/broken/spare_flotilla-0
         helm uninstall flotilla -n spare
         kubectl -n spare wait --for=delete pod/flotilla-{0,1,2} --timeout=10m
-        """);
-    assertThat(sandbox.run("kubectl -n spare get pvc -o name").lines()).hasSize(3);
+        rm /run/broken/spare_flotilla-0
+        """ + Manual.blockWith("--install").replace("shop", "spare"));
+    load.assertThatNothingIsLostIn("spare");
   }
 }

@@ -60,7 +60,7 @@ final class Sandbox implements AutoCloseable {
     synchronized (Sandbox.class) {
       if (!Files.exists(saved)) {
         buildImage(".", "built");
-        run("podman save built > '%s.new' && mv '%<s.new' '%<s'".formatted(saved));
+        run("unfinished=$(mktemp '%s.XXXXXX') && podman save built > \"$unfinished\" && mv \"$unfinished\" '%<s'".formatted(saved));
       }
     }
     run("{ podman image exists built || podman load < '%s'; } && podman tag built %s".formatted(saved, name));
