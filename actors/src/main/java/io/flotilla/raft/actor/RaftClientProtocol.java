@@ -6,8 +6,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Messages between a {@link RaftPeer} and the clients of its group, which are routers in nodes and in other JVMs. They travel in batches,
- * because a message between JVMs costs more than an operation in it. Each request gets exactly one reply, unless the replica fails or the
- * network loses a message. So a client needs its own timeout.
+ * because a message between JVMs costs more than an operation in it. A client needs its own timeout, because the replica may fail, and the
+ * network may lose a message. A command of {@link Request.ProposeFrom} may be answered twice: by the leader, and early by a follower.
  */
 public final class RaftClientProtocol {
   private RaftClientProtocol() {}

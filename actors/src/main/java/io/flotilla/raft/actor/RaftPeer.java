@@ -43,7 +43,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 
 /**
- * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
+ * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core decides about votes, logs and commits.
  * {@link ClientCommands} decides which commands to refuse, and {@link SnapshotCycle} when to take a snapshot.
  * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls. {@link CatchUp} sends and installs snapshots.
  */
