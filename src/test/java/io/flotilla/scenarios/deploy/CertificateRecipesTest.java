@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the lines of the manual that create certificates. */
 class CertificateRecipesTest {
@@ -31,10 +29,10 @@ class CertificateRecipesTest {
   }
 
   /** Python makes the same checks from version 3.13 on. */
-  @ParameterizedTest
-  @CsvSource({"access.md, n1.pem bob.pem", "deploy.md, n1/node.pem n3/node.pem tls.crt"})
-  void theCertificatesPassTheStrictChecks(String page, String certificates) throws Exception {
-    run(recipeOf(page));
+  @Test
+  void theCertificatesPassTheStrictChecks() throws Exception {
+    run(recipeOf("deploy.md") + "\n" + recipeOf("access.md"));
+    String certificates = "n1/node.pem n3/node.pem tls.crt n1.pem bob.pem";
 
     for (String purpose : List.of("sslserver", "sslclient")) {
       assertThat(run("openssl verify -x509_strict -purpose %s -CAfile ca.pem %s".formatted(purpose, certificates)).lines())
