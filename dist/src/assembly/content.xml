@@ -45,6 +45,16 @@
     </fileSet>
     <fileSet><directory>../examples/streaming</directory><outputDirectory>examples/streaming</outputDirectory></fileSet>
     <fileSet><directory>../examples/src/main</directory><outputDirectory>examples/src/main</outputDirectory></fileSet>
+    <!-- docs/request-paths.md links to these sources. -->
+    <fileSet><directory>../actors/src/main/java</directory><outputDirectory>actors/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../cluster/src/main/java</directory><outputDirectory>cluster/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../file-store/src/main/java</directory><outputDirectory>file-store/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../http-api/src/main/java</directory><outputDirectory>http-api/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../kv-service/src/main/java</directory><outputDirectory>kv-service/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../node/src/main/java</directory><outputDirectory>node/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../persistence/src/main/java</directory><outputDirectory>persistence/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../protocols/etcd/src/main/java</directory><outputDirectory>protocols/etcd/src/main/java</outputDirectory></fileSet>
+    <fileSet><directory>../protocols/s3/src/main/java</directory><outputDirectory>protocols/s3/src/main/java</outputDirectory></fileSet>
     <fileSet><directory>licenses</directory><outputDirectory>licenses</outputDirectory></fileSet>
   </fileSets>
   <dependencySets>
