@@ -9,6 +9,9 @@ import java.util.List;
  * {@link Reads} has the leader's side.
  *
  * <p>Nothing is repeated. A read that takes too long is refused, and its router asks the leader.
+ *
+ * <p>A follower also refuses a read if it has not caught up, or if its leader changes. Read ids start at a random number,
+ * so a late reply cannot serve a read after a restart.
  */
 final class FollowerReads {
   private FollowerReads() {}

@@ -10,7 +10,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** How a leader handles proposals and its followers' answers (§5.3, §5.4.2): append, send, count, commit. */
+/**
+ * How a leader handles proposals and its followers' answers (§5.3, §5.4.2): append, send, count, commit.
+ *
+ * <p>A heartbeat refers to the last entry that is known to match, so a follower rejects one only if it has lost its log.
+ * The leader resends an append that is not acknowledged within the minimum election timeout. For a large append, it adds
+ * twice the transfer time. A leader with slow syncs allows its followers the same latency.
+ *
+ * <p>A lagging follower gets a snapshot if the journal does not reach back far enough, or if it has not acknowledged any
+ * entry yet. Each chunk is sent after the previous one is stored. An interrupted transfer resumes if the leader and the
+ * snapshot are unchanged. The leader keeps a snapshot's files until the follower has them, or has been unreachable for a
+ * minute.
+ */
 final class Replication {
   /** The most unanswered messages with entries from the journal for one follower. These messages are large. */
   private static final int MAX_STORED_IN_FLIGHT = 4;

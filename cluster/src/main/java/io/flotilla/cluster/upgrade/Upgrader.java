@@ -29,6 +29,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * below the level of {@code meta}.
  *
  * <p>It writes to the disk, so it must run on a dispatcher for blocking work.
+ *
+ * <p>It polls instead of running as a duty, because it also acts on a follower.
  */
 public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   public sealed interface Command {}

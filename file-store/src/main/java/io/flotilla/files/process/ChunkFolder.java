@@ -31,7 +31,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chunks as the files {@code <id mod 256>/<id>.chunk} of a folder. It ignores all other files, and never deletes them. */
+/**
+ * Chunks as the files {@code <id mod 256>/<id>.chunk} of a folder. It ignores all other files, and never deletes them.
+ *
+ * <p>A chunk has a versioned header, and blocks of up to 64 KiB. Each block has its length and a CRC-32C, which also covers
+ * the chunk id and the offset.
+ *
+ * <p>Next to the chunks, {@code scrub-position} says where scrubbing resumes after a restart. The file {@code group} is
+ * written before the namespace's group is deleted, as proof that the chunks may be deleted too.
+ */
 public final class ChunkFolder implements ChunkDisk {
   private static final int SUBFOLDERS = 256;
   private static final String UNFINISHED = ".new";

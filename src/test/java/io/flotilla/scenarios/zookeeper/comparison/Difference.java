@@ -2,7 +2,7 @@ package io.flotilla.scenarios.zookeeper.comparison;
 
 /**
  * All that the comparison lets differ. The code that avoids or masks a difference refers to it here. "What differs" in
- * {@code docs/zookeeper.md} has the same list for users. {@link DifferenceExamples} shows those that can be shown on
+ * {@code docs/zookeeper.md} has those that users notice. {@link DifferenceExamples} shows those that can be shown on
  * demand.
  */
 enum Difference {

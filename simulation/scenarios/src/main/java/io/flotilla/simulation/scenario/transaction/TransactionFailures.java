@@ -21,8 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * One scenario for each cell of the table of failures in {@code docs/transactions.md}: three failures after each of six steps. Two more
+ * Scenarios for the failures in {@code docs/transactions.md}: three failures after each of six steps. Two more
  * have slow syncs.
+ *
+ * <p>If the coordinator fails before all groups have voted, the resolver aborts the transaction. Later, it sends the
+ * missing Commits and Forgets, and a retry gets the result. If a leader fails, the step is retried, and its successor has
+ * the same vote.
+ *
+ * <p>If a group loses its majority during the reads, nothing is applied. If the coordinator lacks its vote, the outcome is
+ * unknown, and the keys stay locked. After the response, the other groups finish at once, and this one when it recovers.
  */
 public final class TransactionFailures {
   private enum Step {
