@@ -33,7 +33,7 @@ final class OkToStopCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     // Unlike /v1/nodes, this route works while meta has no leader.
     return question.answer(cluster, () -> obstaclesIn(cluster.send(Request.get(path("cluster"))).path("nodes"), id),
-        () -> cluster.print(JsonNodeFactory.instance.objectNode().put("id", id).put("okToStop", true), id + " may stop."));
+        new Question.Wording(JsonNodeFactory.instance.objectNode().put("id", id), "okToStop", id + " may stop."));
   }
 
   static List<String> obstaclesIn(JsonNode nodes, String id) {

@@ -1,5 +1,6 @@
 package io.flotilla.cli.admin;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.work.CommandFailedException;
@@ -21,12 +22,21 @@ final class Question {
     List<String> obstacles() throws IOException;
   }
 
+  /** In JSON, the answer is {@code subject} with the boolean {@code field}. A no also has its reasons. */
+  record Wording(ObjectNode subject, String field, String yes) {
+    ObjectNode json(List<String> reasons) {
+      ObjectNode answer = subject.deepCopy().put(field, reasons.isEmpty());
+      reasons.forEach(reason -> answer.withArrayProperty("reasons").add(reason));
+      return answer;
+    }
+  }
+
   @Option(names = "--wait", converter = EndpointOptions.Seconds.class, paramLabel = "SECONDS",
       description = "ask again for this long, until the answer is yes (at most 3600)")
   private Duration wait = Duration.ZERO;
 
   /** Returns the exit status, and says each reason when it changes. It throws only if no look has had an answer. */
-  int answer(AdminRequests cluster, Look look, Runnable onYes) throws IOException, InterruptedException {
+  int answer(AdminRequests cluster, Look look, Wording wording) throws IOException, InterruptedException {
     long endNanos = System.nanoTime() + wait.toNanos();
     boolean hasAnswer = false;
     List<String> said = List.of();
@@ -43,13 +53,14 @@ final class Question {
         reasons = List.of(String.valueOf(failure.getMessage()));
       }
       if (reasons.isEmpty()) {
-        onYes.run();
+        cluster.print(wording.json(reasons), wording.yes());
         return 0;
       }
       if (!reasons.equals(said)) {
         reasons.forEach(cluster::sayProgress);
       }
       if (isLast) {
+        cluster.printIfJson(wording.json(reasons));
         return NO;
       }
       said = reasons;

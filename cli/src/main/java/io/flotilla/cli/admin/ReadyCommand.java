@@ -28,7 +28,7 @@ final class ReadyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     return question.answer(cluster, this::obstacles,
-        () -> cluster.print(JsonNodeFactory.instance.objectNode().put("ready", true), "Each endpoint is ready."));
+        new Question.Wording(JsonNodeFactory.instance.objectNode(), "ready", "Each endpoint is ready."));
   }
 
   private List<String> obstacles() throws IOException {

@@ -172,6 +172,12 @@ public final class AdminRequests {
     spec.commandLine().getErr().flush();
   }
 
+  public void printIfJson(JsonNode answer) {
+    if (json) {
+      print(answer, "");
+    }
+  }
+
   /** Prints the answer itself if the operator wants JSON, and otherwise the text. An answer with a {@code detail} has nothing else to show. */
   public void print(JsonNode answer, String text) {
     spec.commandLine().getOut().println(json ? answer.toString() : answer.path("detail").asText(text));

@@ -2,9 +2,11 @@ package io.flotilla.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +34,7 @@ class QuestionTest {
         case "yes" -> List.of();
         case "no" -> List.of("it is needed");
         default -> throw new IOException("it does not respond");
-      }, () -> { });
+      }, new Question.Wording(JsonNodeFactory.instance.objectNode(), "ok", "Yes."));
     }
   }
 
@@ -41,5 +43,20 @@ class QuestionTest {
   @CsvSource({"yes, 0", "no yes, 3", "silent, 1", "--wait 3600 no silent yes, 0", "--wait 2 no silent, 3", "--wait 1 silent, 1"})
   void theExitStatusIsTheAnswer(String arguments, int status) {
     assertThat(new CommandLine(new Ask()).setErr(new PrintWriter(Writer.nullWriter())).execute(arguments.split(" ", -1))).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      --json yes | {"ok":true}
+      --json no  | {"ok":false,"reasons":["it is needed"]}
+      yes        | Yes.
+      no         | ''
+      """)
+  void bothAnswersObeyTheOptionForJson(String arguments, String printed) {
+    StringWriter out = new StringWriter();
+
+    new CommandLine(new Ask()).setOut(new PrintWriter(out)).setErr(new PrintWriter(Writer.nullWriter())).execute(arguments.split(" ", -1));
+
+    assertThat(out.toString().strip()).isEqualTo(printed);
   }
 }
