@@ -176,6 +176,7 @@
               <arguments>
                 <argument>@src/test/resources/error-prone.options</argument>
                 <argument>-cp</argument><classpath/>
+                <argument>-Dgroups=${groups}</argument>
                 <argument>src/test/java/io/flotilla/scenarios/build/ErrorProne.java</argument>
               </arguments>
               <skip>${lint.skip}</skip>

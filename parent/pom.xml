@@ -82,7 +82,7 @@
     <excludedGroups>nothing</excludedGroups>
     <surefire.first.phase>test</surefire.first.phase>
     <!-- Whether to skip Error Prone, which takes minutes. -->
-    <lint.skip>${maven.test.skip}</lint.skip>
+    <lint.skip>true</lint.skip>
     <maven.test.skip>false</maven.test.skip>
     <!-- A module with a main class sets this to "package". -->
     <libraries.phase>none</libraries.phase>
@@ -406,7 +406,10 @@
     <profile>
       <!-- "mvn verify -Pfull" runs all tests. -->
       <id>full</id>
-      <properties><surefire.left-out>nothing</surefire.left-out></properties>
+      <properties>
+        <surefire.left-out>nothing</surefire.left-out>
+        <lint.skip>${maven.test.skip}</lint.skip>
+      </properties>
     </profile>
     <profile>
       <!-- "mvn verify -Pfull -Dgroups=…" runs only the tests of these areas. -->
@@ -415,7 +418,6 @@
       <properties>
         <surefire.left-out>nothing</surefire.left-out>
         <surefire.first.phase>none</surefire.first.phase>
-        <lint.skip>true</lint.skip>
       </properties>
     </profile>
     <profile>

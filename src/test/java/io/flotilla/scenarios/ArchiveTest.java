@@ -119,7 +119,8 @@ class ArchiveTest {
   }
 
   @Test
-  @Tag("verify")
+  @Tag("slow")
+  @Tag("merge")
   void commandsThatStartTogetherCreateOneCacheAndLeaveTheirInputAlone() throws Exception {
     String out = succeed(WITH_CACHE + """
         echo first | { ./flotilla completion > /dev/null && cat; } &
@@ -161,7 +162,8 @@ class ArchiveTest {
 
   @Test
   @FlotillaTest(processes = true)
-  @Tag("verify")
+  @Tag("slow")
+  @Tag("merge")
   void theExtensionForJUnitRunsANodeAsAProcess(TestCluster cluster) {
     cluster.client().put("greeting", "hello");
     cluster.crash("n1");

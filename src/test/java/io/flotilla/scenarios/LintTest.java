@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
  * Runs ESLint, Pyflakes and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
  * {@code .ci/eslint.config.mjs} has the rules for JavaScript.
  */
-@Tag("verify")
+@Tag("slow")
+@Tag("merge")
 class LintTest {
   @Test
   void javaScriptPassesEslint() throws Exception {

@@ -230,7 +230,7 @@ class CommandLineTest {
   @Test
   void upSaysThatAnExistingClusterKeepsItsGroups() throws IOException {
     playNodeThatLostItsData();
-    assertThat(flotilla.run("up", "--groups", "4", "--detach", "--data", folder.toString())).isEqualTo(1);
+    assertThat(flotilla.run("up", "--nodes", "1", "--groups", "4", "--detach", "--data", folder.toString())).isEqualTo(1);
     assertThat(flotilla.err()).contains("--groups has no effect");
   }
 

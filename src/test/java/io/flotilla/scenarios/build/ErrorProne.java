@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Checks all sources that the build has compiled with Error Prone, and exits with 1 after any warning. One JVM does this for all
- * modules, because Error Prone is slow until its own code is compiled.
+ * modules, because Error Prone is slow until its own code is compiled. It belongs to the area {@code merge}.
  */
 final class ErrorProne {
   private static final String PLUGIN = "-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN"
@@ -32,6 +32,10 @@ final class ErrorProne {
   private ErrorProne() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
+    String areas = System.getProperty("groups");
+    if (!areas.isBlank() && !areas.contains("merge")) {
+      return;
+    }
     List<Callable<Boolean>> checks = new ArrayList<>();
     for (Path target : Modules.targets()) {
       checks.add(() -> passes(target, "compile", target.resolve("classes")));

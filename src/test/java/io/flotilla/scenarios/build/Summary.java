@@ -38,9 +38,9 @@ record Summary(boolean isVerify, boolean isFull, List<String> areas, TestReports
     List<String> lines = new ArrayList<>(List.of("Tests that have run: " + reports.run()));
     reports.skipped().forEach((reason, count) -> lines.add("Skipped %d %s: %s".formatted(count, count == 1 ? "test" : "tests", reason)));
     if (!isVerify) {
-      lines.add("Not run, to save time: most scenarios, the swarms, the linters and all real processes. Run: mvn verify");
+      lines.add("Not run, to save time: most scenarios, and all real processes. Run: mvn verify");
     } else if (!areas.isEmpty()) {
-      lines.add("Not run, because -Dgroups has chosen areas: the tests and linters of a plain mvn verify");
+      lines.add("Not run, because -Dgroups has chosen areas: the tests of a plain mvn verify");
     }
     List<String> leftOut = Areas.ALL.stream().filter(area -> !hasRun(area)).toList();
     if (!leftOut.isEmpty()) {

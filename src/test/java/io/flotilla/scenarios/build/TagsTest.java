@@ -48,7 +48,7 @@ class TagsTest {
 
   @Test
   void eachAreaIsInOneSetOfCi() throws IOException {
-    Stream<String> inSets = Pattern.compile("(?m)^sets=\\((.*)\\)$").matcher(Files.readString(Path.of(".ci/run"))).results()
+    Stream<String> inSets = Pattern.compile("(?m)^(?:always|sets)=\\(?(.*?)\\)?$").matcher(Files.readString(Path.of(".ci/run"))).results()
         .flatMap(sets -> Stream.of(sets.group(1).replace("\"", "").split("[ ,]", -1)));
 
     assertThat(inSets).containsExactlyInAnyOrderElementsOf(Areas.ALL);

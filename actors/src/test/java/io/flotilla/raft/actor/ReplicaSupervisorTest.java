@@ -20,8 +20,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Complete replicas with all their actors, in one actor system. */
+/** Complete replicas with all their actors, in one actor system. The tests mostly wait for elections, so they overlap. */
+@Execution(ExecutionMode.CONCURRENT)
 class ReplicaSupervisorTest {
   private static final ActorTestKit TEST_KIT = ActorTestKit.create("raft-group-test", TestCluster.config(
       "flotilla.raft.heartbeat-interval = 20 ms",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Plays the first and the telling seeds of each swarm in {@code mvn verify}. The swarm's area adds further fixed seeds, and fresh ones.
+ * Plays the first and the telling seeds of each swarm in the area {@code merge}. The swarm's own area adds more fixed seeds, and fresh ones.
  * {@code -Dsim.seeds=N} plays N random seeds instead of all these. {@code -Dsim.seed=N} replays the seed N.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -63,7 +63,8 @@ class SwarmTest {
           "SWARM6", List.of(3_111L), "SWARM8", List.of(22L), "SWARM10", List.of(440_751L));
 
   @TestFactory
-  @Tag("verify")
+  @Tag("slow")
+  @Tag("merge")
   Stream<DynamicTest> firstAndTellingSeeds() {
     return Swarm.all().stream().flatMap(swarm -> runs(swarm, chosenSeeds().orElseGet(() -> LongStream.concat(LongStream.of(1),
         TELLING_SEEDS.getOrDefault(swarm.id(), List.of()).stream().mapToLong(seed -> seed)))));
