@@ -20,6 +20,8 @@ import java.util.Optional;
 record Delivery(GroupRequest request, long deadlineTick, long retryTick, int attempts, long latest, List<Long> open, boolean outcomeUnknown) {
   private static final long NEVER = Long.MAX_VALUE;
   private static final int BACKOFF_TICKS = 2;
+  private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_CHEAP_COMMAND_BYTES = 1024;
 
   /** What the router must do next. */
   sealed interface Action {
@@ -49,6 +51,16 @@ record Delivery(GroupRequest request, long deadlineTick, long retryTick, int att
   /** The request is sent again only when a replica is known. */
   Delivery onNoTarget() {
     return withRetryAt(NEVER);
+  }
+
+  /**
+   * How often the timeout of the next attempt is doubled. A bulky request may only be slow. Its copy would queue up behind it, and that
+   * of a command is also replicated and synced. Without a backoff, a group that falls behind by one timeout would get several times its load.
+   */
+  int timeoutDoublings() {
+    int bytes = request.payload().length;
+    boolean isBulky = request.isCommand() ? bytes > MAX_CHEAP_COMMAND_BYTES : Outbox.isLarge(bytes);
+    return isBulky ? Math.min(attempts + 1, MAX_DOUBLINGS) : 0;
   }
 
   Delivery onSent(long id, long timeoutTick) {

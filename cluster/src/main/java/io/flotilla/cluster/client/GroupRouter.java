@@ -81,7 +81,6 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private record Question(GroupState group, String target, long sentTick) {}
 
   private static final int MAX_SKIPPED_TICKS = 200;
-  private static final int MAX_DOUBLINGS = 4;
 
   private final RoutingSettings settings;
   private final Optional<String> self;
@@ -252,8 +251,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     if (isLocal) {
       followers.onSent(request.groupId(), id, (owedTick - clock.tick() + silenceTicks) * TICK_NANOS);
     }
-    // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
-    int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
+    int doublings = pending.delivery.timeoutDoublings();
     pending.delivery = pending.delivery.onSent(id, owedTick + ((request.isStale() || isLocal ? silenceTicks : attemptTicks) << doublings));
     boolean isFirst = pending.delivery.attempts() == 1;
     Request plain = request.toReplica(id, waitMillis, isFirst);

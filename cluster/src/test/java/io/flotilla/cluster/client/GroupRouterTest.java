@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class GroupRouterTest {
@@ -304,6 +305,21 @@ class GroupRouterTest {
     knowLeader("n1");
     CompletableFuture<GroupReply> _ = router.send(Kind.COMMAND, new byte[600 * 1024], false);
     assertThat(router.receivedByBulk("n1")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, 5", "2000, 2", "100000, 2"})
+  void aSlowLeaderGetsFewCopiesOfABulkyCommand(int bytes, int expectedCopies) {
+    knowLeader("n1");
+    CompletableFuture<GroupReply> _ = router.send(Kind.COMMAND, new byte[bytes], false);
+    int copies = 0;
+    for (int step = 0; step < 24; step++) {
+      copies += router.received("n1").size();
+      CompletableFuture<GroupReply> _ = router.command("sign of life");
+      answer(router.received("n1").getFirst());
+      router.pass(Duration.ofMillis(200));
+    }
+    assertThat(copies).isEqualTo(expectedCopies);
   }
 
   @Test
