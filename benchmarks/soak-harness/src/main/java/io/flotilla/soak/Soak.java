@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** One run: a cluster of release 1.3.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
 final class Soak {
-  private static final String COMPLETION = "The run reaches its end, and all data is readable then";
+  private static final String COMPLETION = "The run reaches its end. All data is readable then, and the quotas have counted it exactly";
   private static final String EQUAL_REPLICAS = "At the end, the replicas of each group are equal";
   /** For this long after the measurement's full garbage collection, the nodes delay elections. That would hide the reads of a deposed leader. */
   private static final Duration CALM = Duration.ofSeconds(10);
@@ -77,6 +77,7 @@ final class Soak {
   Run run(Duration length, String method) throws Exception {
     try {
       rounds.upgrade();
+      load.neighbours().start(operator);
       playSchedule(length);
       load.stop();
       if (isAnyRuleBroken()) {
@@ -149,7 +150,10 @@ final class Soak {
     }
     Thread.sleep(CALM);
     for (Host host : cluster.permanent()) {
-      cluster.scrape(host, credentials.token()).ifPresent(metrics -> followerAnswers.onScraped(host.node().pid(), metrics));
+      cluster.scrape(host, credentials.token()).ifPresent(metrics -> {
+        followerAnswers.onScraped(host.node().pid(), metrics);
+        load.neighbours().onScraped(metrics);
+      });
     }
   }
 

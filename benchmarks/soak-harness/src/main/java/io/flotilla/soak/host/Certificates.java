@@ -2,6 +2,7 @@ package io.flotilla.soak.host;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,6 +11,7 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -44,6 +46,13 @@ public record Certificates(Path folder) {
 
   public Path clientWithKey() {
     return folder.resolve(CLIENT + "-with-key.pem");
+  }
+
+  /** A new client that trusts the nodes. */
+  public HttpClient httpClient() throws GeneralSecurityException {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, trustManagers(), null);
+    return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
   }
 
   public TrustManager[] trustManagers() {

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLContext;
 
 /** Three hosts that are always members, and a fourth that joins and leaves. */
 public final class Cluster {
@@ -44,9 +43,7 @@ public final class Cluster {
     for (int number = 1; number <= HOSTS; number++) {
       hosts.add(Host.create(number, setup, certificates));
     }
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(null, certificates.trustManagers(), null);
-    probes = HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
+    probes = certificates.httpClient();
   }
 
   public Certificates certificates() {

@@ -5,10 +5,12 @@ import java.io.RandomAccessFile;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** A host's file system, in a loop device. The kernel frees the device when the file system is unmounted. */
 public final class Disk {
   private static final long SIZE_BYTES = 2L << 30;
+  private static final Duration UNMOUNT_LIMIT = Duration.ofMinutes(1);
   private static final long BLOCK_BYTES = 4096;
 
   enum Type { XFS, EXT4 }
@@ -30,7 +32,7 @@ public final class Disk {
 
   /** Replaces the disk with an empty one. */
   void replace() throws IOException, InterruptedException {
-    Shell.run("umount", root);
+    unmount();
     Files.delete(image);
     format();
   }
@@ -48,7 +50,7 @@ public final class Disk {
 
   /** Discards the page cache, and replays the file system's journal. */
   void mountAgain() throws IOException, InterruptedException {
-    Shell.run("umount", root);
+    unmount();
     mount();
   }
 
@@ -117,6 +119,22 @@ public final class Disk {
       case EXT4 -> Shell.run("mkfs.ext4", "-q", "-m", "0", image);
     }
     mount();
+  }
+
+  /** The JVMs of tasks keep the disk busy until they have noticed the end of their node. */
+  private void unmount() throws IOException, InterruptedException {
+    if (!Time.holdsWithin(UNMOUNT_LIMIT, this::tryToUnmount)) {
+      Shell.run("umount", root);
+    }
+  }
+
+  private boolean tryToUnmount() throws InterruptedException {
+    try {
+      Shell.run("umount", root);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private void mount() throws IOException, InterruptedException {

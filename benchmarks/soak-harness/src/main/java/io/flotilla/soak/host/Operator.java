@@ -37,14 +37,16 @@ public final class Operator {
     repository = setup.work().resolve("backups");
   }
 
-  /** Creates the operator's own user, and the one of the clients. */
+  /** Creates the operator's own user, the one of the clients, and the greedy one. */
   public Credentials createUsers() throws IOException, InterruptedException, TimeoutException {
     Files.writeString(token, withLocalToken("access", "add", "operator", "--admin", "--token"));
-    String clientToken = run("access", "add", Certificates.CLIENT, "--write", "", "--write", "etcd://", "--write", "s3://", "--token");
+    String clientToken = run("access", "add", Certificates.CLIENT, "--write", "", "--write", "etcd://", "--write", "s3://",
+        "--jobs", "--token");
+    String greedyToken = run("access", "add", Credentials.GREEDY_USER, "--read", "", "--write", "etcd://greedy/", "--token");
     Properties key = new Properties();
     key.load(new StringReader(run("access", "token", Certificates.CLIENT, "--s3")));
     return new Credentials(cluster.certificates(), clientToken.strip(), key.getProperty("aws_access_key_id"),
-        key.getProperty("aws_secret_access_key"));
+        key.getProperty("aws_secret_access_key"), greedyToken.strip());
   }
 
   public void splitAt(String key) throws InterruptedException, TimeoutException {
@@ -59,6 +61,10 @@ public final class Operator {
     String from = repeat("find the shard of " + key, deadline -> shardOf(key, deadline)).get("group").asText();
     String to = "g" + (Integer.parseInt(from.substring(1)) % 3 + 1);
     repeat("move the shard of " + key, deadline -> ask(deadline, "shards", "move", shardOf(key, deadline).get("id").asText(), "--to", to));
+  }
+
+  public void setQuota(String prefix, int keys) throws InterruptedException, TimeoutException {
+    run("quota", "set", prefix, "--keys", Integer.toString(keys));
   }
 
   public void finishUpgrade() throws InterruptedException, TimeoutException {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** Writes the same 8 MiB again and again. With them, the replicas spill their records, and snapshots and moves have something to copy. */
 final class Ballast implements AutoCloseable {
-  private static final String PREFIX = "ballast/";
+  static final String PREFIX = "ballast/";
   private static final int KEYS = 2000;
   private static final int VALUE_BYTES = 4096;
   private static final int KEYS_IN_BATCH = 100;

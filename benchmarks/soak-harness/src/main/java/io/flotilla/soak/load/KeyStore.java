@@ -10,17 +10,18 @@ import io.flotilla.simulation.linearizability.Outcome;
 record KeyStore(Flotilla client) implements Store {
   @Override
   public Outcome get(String key) {
-    return client.get(key).<Outcome>map(entry -> new Outcome.Found(entry.text(), entry.version())).orElseGet(Outcome.Absent::new);
+    return client.get(key).<Outcome>map(entry -> new Outcome.Found(Values.textOf(entry.value()), entry.version())).orElseGet(Outcome.Absent::new);
   }
 
   @Override
   public Outcome put(String key, String value) throws NotApplied {
-    return write(Operation.put(key, value));
+    return write(Operation.put(key, Values.of(value)));
   }
 
   @Override
   public Outcome putIfVersion(String key, String value, long version) throws NotApplied {
-    return write(version == 0 ? Operation.put(key, value).ifAbsent() : Operation.put(key, value).ifVersion(version));
+    Operation put = Operation.put(key, Values.of(value));
+    return write(version == 0 ? put.ifAbsent() : put.ifVersion(version));
   }
 
   @Override

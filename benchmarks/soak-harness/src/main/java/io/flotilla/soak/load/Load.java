@@ -34,6 +34,7 @@ public final class Load implements AutoCloseable {
   private final Bank bank;
   private final Contenders contenders;
   private final Ballast ballast;
+  private final Neighbours neighbours;
   private KeyWatcher keyWatcher;
   private EtcdWatcher etcdWatcher;
   private Worker etcdWatcherUpkeep;
@@ -50,9 +51,10 @@ public final class Load implements AutoCloseable {
     bank = new Bank(routes);
     contenders = new Contenders(routes);
     ballast = new Ballast(anyNode);
+    neighbours = new Neighbours(routes.subList(0, hosts.size()), anyNode);
   }
 
-  /** Creates the data set in an empty cluster, and starts all workers. */
+  /** Creates the data set in an empty cluster, and starts all workers except the neighbours'. */
   public void start() throws IOException, InterruptedException, TimeoutException {
     try (ObjectStore objects = new ObjectStore(anyNode)) {
       Retries.untilAnswered("creating the bucket", () -> {
@@ -73,12 +75,16 @@ public final class Load implements AutoCloseable {
     workers.forEach(Worker::start);
   }
 
+  public Neighbours neighbours() {
+    return neighbours;
+  }
+
   public List<Worker> workers() {
     return List.copyOf(workers);
   }
 
   public List<Rule> rules() {
-    return List.of(bank.rule(), contenders.rule(), watchRule);
+    return Stream.concat(Stream.of(bank.rule(), contenders.rule(), watchRule), neighbours.rules().stream()).toList();
   }
 
   public Map<Service, History> histories() {
@@ -97,8 +103,9 @@ public final class Load implements AutoCloseable {
   }
 
   public void stop() throws InterruptedException {
-    workers.forEach(Worker::askToStop);
-    for (Worker worker : workers) {
+    List<Worker> all = Stream.concat(workers.stream(), neighbours.workers().stream()).toList();
+    all.forEach(Worker::askToStop);
+    for (Worker worker : all) {
       worker.awaitStop();
     }
   }
@@ -113,8 +120,9 @@ public final class Load implements AutoCloseable {
     etcdWatcher.close();
   }
 
-  /** Reads the data of all services, and throws if some of it is unreadable or damaged. The result is equal if the data is. */
+  /** Reads the data of all services, and throws if some of it is unreadable, damaged or miscounted. The result is equal if the data is. */
   public Map<String, Object> contents() throws IOException, InterruptedException, TimeoutException {
+    neighbours.settle();
     Map<String, Object> contents = new TreeMap<>();
     for (KeyedLoad load : keyed.values()) {
       Map<String, Outcome> reads = load.readAll();
@@ -138,6 +146,7 @@ public final class Load implements AutoCloseable {
     bank.close();
     contenders.close();
     ballast.close();
+    neighbours.close();
   }
 
   private void add(KeyedLoad load) {

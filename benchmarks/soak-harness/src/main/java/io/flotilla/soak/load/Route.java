@@ -26,7 +26,11 @@ record Route(List<Host> hosts, Credentials credentials) {
   }
 
   Flotilla thinClient() {
-    return Flotilla.at(endpoints("https://", Host.HTTP_PORT)).token(credentials.token())
+    return thinClient(credentials.token());
+  }
+
+  Flotilla thinClient(String token) {
+    return Flotilla.at(endpoints("https://", Host.HTTP_PORT)).token(token)
         .trust(credentials.certificates().authority()).timeout(TIMEOUT).build();
   }
 }

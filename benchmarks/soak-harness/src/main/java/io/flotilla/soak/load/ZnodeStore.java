@@ -1,7 +1,5 @@
 package io.flotilla.soak.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.soak.host.Certificates;
 import org.apache.curator.framework.CuratorFramework;
@@ -42,7 +40,7 @@ record ZnodeStore(CuratorFramework client) implements Store {
     try {
       Stat stat = new Stat();
       byte[] data = client.getData().storingStatIn(stat).forPath(pathOf(key));
-      return new Outcome.Found(new String(data, UTF_8), stat.getVersion() + 1L);
+      return new Outcome.Found(Values.textOf(data), stat.getVersion() + 1L);
     } catch (KeeperException.NoNodeException _) {
       return new Outcome.Absent();
     }
@@ -59,7 +57,7 @@ record ZnodeStore(CuratorFramework client) implements Store {
       return setData(key, value, Math.toIntExact(version - 1));
     }
     try {
-      client.create().forPath(pathOf(key), value.getBytes(UTF_8));
+      client.create().forPath(pathOf(key), Values.of(value));
       return new Outcome.Written(1);
     } catch (KeeperException.NodeExistsException _) {
       return new Outcome.NotApplied();
@@ -73,7 +71,7 @@ record ZnodeStore(CuratorFramework client) implements Store {
 
   private Outcome setData(String key, String value, int version) throws Exception {
     try {
-      return new Outcome.Written(client.setData().withVersion(version).forPath(pathOf(key), value.getBytes(UTF_8)).getVersion() + 1L);
+      return new Outcome.Written(client.setData().withVersion(version).forPath(pathOf(key), Values.of(value)).getVersion() + 1L);
     } catch (KeeperException.BadVersionException | KeeperException.NoNodeException _) {
       return new Outcome.NotApplied();
     }
