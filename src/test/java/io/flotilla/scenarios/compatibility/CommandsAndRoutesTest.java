@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Compares all commands, options and routes with {@code commands.txt}. {@link ExchangesTest} checks what they do. */
 class CommandsAndRoutesTest {
   private static final Set<String> OF_EVERY_COMMAND = Set.of("--help", "--version");
+  private static final Pattern OPTION = Pattern.compile("(argument [^:]+): (-\\S+)");
   private static final Pattern ROUTE = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| [a-z]+ \\|");
 
   private final Ledger ledger = new Ledger(Levels.FOLDER.resolve("commands.txt"));
@@ -48,6 +50,20 @@ class CommandsAndRoutesTest {
 
     assertThat(leaves.filter(subject -> recorded.stream().noneMatch(title -> title.matches(patternOf(subject)))))
         .as("without a recorded exchange of level %d", level).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.flotilla.scenarios.compatibility.Levels#releasedFromSix")
+  void everyReleasedOptionIsInACommandThatSucceeded(int level) throws IOException {
+    List<String> succeeded = Exchange.readAll(Levels.file(level, ExchangesTest.FILE)).stream()
+        .filter(exchange -> exchange.answer().path("status").asInt() == 0).map(Exchange::title).toList();
+    for (Line line : ledger.lines()) {
+      Matcher option = OPTION.matcher(line.subject());
+      if (line.level() == level && option.lookingAt()) {
+        assertThat(succeeded).as(line.subject()).filteredOn(command -> command.matches(patternOf(option.group(1))))
+            .anyMatch(command -> List.of(command.split(" ")).contains(option.group(2)));
+      }
+    }
   }
 
   /** The name of a table stands between {@code table} and its subcommand. */

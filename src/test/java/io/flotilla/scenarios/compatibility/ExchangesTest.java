@@ -3,8 +3,10 @@ package io.flotilla.scenarios.compatibility;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.etcd.EtcdCluster;
 import io.flotilla.scenarios.files.FilesCluster;
+import io.flotilla.testing.Authority;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +42,14 @@ class ExchangesTest {
    * Starts n1 with all replicas, and n2 without any, in the default folder of the commands. Nothing moves by itself. A
    * group with one voter keeps its leader, and so the answers do not depend on the speed of the machine.
    */
-  static LocalCluster startCluster(int level, Path folder) throws IOException {
+  static LocalCluster startCluster(int level, Path folder) throws IOException, InterruptedException {
     List<String> settings = new ArrayList<>(
         List.of("flotilla.cluster.replication-factor=1", "flotilla.cluster.balance=off", LocalCluster.PATIENT));
     int port = LocalCluster.freePorts(6);
+    if (level > 5) {
+      Authority.create(folder.resolve("tls")).issue("shop", "shop");
+      Files.copy(Path.of("examples/target/flotilla-examples.jar"), folder.resolve("examples.jar"));
+    }
     if (level > 2) {
       settings.addAll(List.of("--etcd-port=" + (port + ETCD_AFTER_S3), EtcdCluster.PATIENT));
     }

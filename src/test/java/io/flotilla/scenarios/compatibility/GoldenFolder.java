@@ -9,27 +9,32 @@ import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Records a data folder, and the answers that its own release gives after it has opened the folder. The folder has
- * table files, small and large snapshots, and a log after them. Its node is killed while a map task runs, a move is
+ * table files, small and large snapshots, and a log after them. Its node is killed while map tasks start, a move is
  * frozen, and a transaction has all its votes but no commit.
  *
  * <p>What the node stores before its restart is in snapshots, and what it stores afterwards is only in logs. The group
  * g4 has its records on disk, and g2 has no snapshot. From level 3 on, the names of files and the keys of etcd are on
- * disk too.
+ * disk too. From level 6 on, a part of the log of g3 is in a blob file.
  */
 final class GoldenFolder {
   static final String DATA = "data.zip";
   static final String ANSWERS = "data-answers.jsonl";
-  private static final String BACKUP = "backup.gz";
-  private static final String REPOSITORY = "backups";
+  /** Its value is only in a blob file. */
+  static final String BLOB_KEY = "x/blob";
+  static final String BACKUP = "backup.gz";
+  static final String REPOSITORY = "backups";
   private static final String REPOSITORY_ZIP = "backups.zip";
   /** A key, and a repository and a single file that are encrypted with it. */
   private static final String ENCRYPTED = "encrypted";
@@ -42,8 +47,14 @@ final class GoldenFolder {
       kv { history-size = 64 KiB, records-in-memory = 512 KiB }
       files.chunk-size = 128 KiB
       persistence.disk-reserve = 0
+      zookeeper.enforce-quotas = on
       """;
-  private static final String WITHOUT_SNAPSHOTS = SETTINGS + "raft.snapshot-after-entries = 0";
+  /** Also an early flush, and a slot for each unfinished job. */
+  private static final String WITHOUT_SNAPSHOTS = SETTINGS + """
+      raft.snapshot-after-entries = 0
+      persistence.memtable-size = 1 MiB
+      mapreduce.slots = 3
+      """;
   /** The held threads must leave others for the rest of the node. */
   private static final String MORE_THREADS = "-XX:ActiveProcessorCount=4";
   /** More than one chunk of a snapshot, so that the snapshot gets files of its own. */
@@ -94,7 +105,7 @@ final class GoldenFolder {
     String questions;
     try (GoldenTree tree = new GoldenTree(); SingleNode node = new SingleNode(folder, level, SETTINGS, List.of());
         Player player = node.player()) {
-      succeed(player, script("1-before-restart"));
+      player.succeed(script("1-before-restart"));
       spillNames(player);
       snapshotGroups(player);
       ZooKeeper client = tree.write(node, "/early");
@@ -107,32 +118,60 @@ final class GoldenFolder {
     try (GoldenTree tree = new GoldenTree();
         SingleNode node = new SingleNode(folder, level, WITHOUT_SNAPSHOTS, List.of(Debugger.jvmOption(port), MORE_THREADS));
         Player player = node.player()) {
-      tree.write(node, "/late").delete("/early/null", -1);
-      succeed(player, afterRestart);
+      writeBlobFile(player, SingleNode.dataIn(folder));
+      ZooKeeper client = tree.write(node, "/late");
+      client.delete("/early/null", -1);
+      client.delete("/early-limited/first", -1);
+      player.succeed(afterRestart);
       backup(node, folder, "create " + BACKUP + " --without files");
       backup(node, folder, "create " + REPOSITORY + "/ --with-secrets");
       backup(node, folder, "restore " + REPOSITORY + " --bucket late-versions --as loaded");
       createEncryptedBackups(node, folder);
-      List<Exchange> unfinished = Exchange.parseAll(script("3-unfinished"));
-      Debugger debugger = new Debugger(port);
-      debugger.holdThread("io.flotilla.mapreduce.engine.MapTask", "run", () -> player.begin(unfinished.get(0)));
-      debugger.holdThread("io.flotilla.kv.move.ShardMover", "decide", () -> player.begin(unfinished.get(1)));
-      debugger.holdNode("io.flotilla.kv.transaction.VoteClient", "commit", () -> player.begin(unfinished.get(2)));
+      beginAndHold(player, new Debugger(port));
       return player.expandKept(questions);
+    }
+  }
+
+  /** The script has the jobs, then the move, and then the transaction. */
+  private static void beginAndHold(Player player, Debugger debugger) throws IOException, InterruptedException {
+    List<Exchange> unfinished = new ArrayList<>(Exchange.parseAll(script("3-unfinished")));
+    Exchange transaction = unfinished.removeLast();
+    Exchange move = unfinished.removeLast();
+    for (Exchange job : unfinished) {
+      debugger.holdThread("io.flotilla.mapreduce.engine.ChildAttempt", "carryOut", () -> player.begin(job));
+    }
+    debugger.holdThread("io.flotilla.kv.move.ShardMover", "decide", () -> player.begin(move));
+    debugger.holdNode("io.flotilla.kv.transaction.VoteClient", "commit", () -> player.begin(transaction));
+  }
+
+  /** Fills the memtable, because the flush at a node's start writes no blob file. */
+  private static void writeBlobFile(Player player, Path data) throws IOException, InterruptedException {
+    player.succeed("""
+        {"request":"PUT /v1/kv/%s","body":"%s"}""".formatted(URLEncoder.encode(BLOB_KEY, UTF_8), FILLER));
+    String filler = script("fillers").lines().toList().get(FILLED_GROUPS.indexOf("g3"));
+    Await.until("a blob file", () -> {
+      player.succeed(filler);
+      return !blobFilesIn(data).isEmpty();
+    });
+  }
+
+  static List<Path> blobFilesIn(Path data) throws IOException {
+    try (Stream<Path> files = Files.list(data.resolve("rocksdb"))) {
+      return files.filter(file -> file.toString().endsWith(".blob")).toList();
     }
   }
 
   private static void spillNames(Player player) throws IOException, InterruptedException {
     String filler = script("fillers").lines().filter(line -> line.contains("/removed/filler")).findFirst().orElseThrow();
     for (int number = 0; number < SPILLING_NAMES; number++) {
-      succeed(player, filler.replace("/removed/filler", "/many/" + number));
+      player.succeed(filler.replace("/removed/filler", "/many/" + number));
     }
   }
 
   private static void snapshotGroups(Player player) throws Exception {
     Iterator<String> groups = FILLED_GROUPS.iterator();
     for (String filler : script("fillers").lines().toList()) {
-      fillUntilSnapshot(player, groups.next(), () -> succeed(player, filler));
+      fillUntilSnapshot(player, groups.next(), () -> player.succeed(filler));
     }
   }
 
@@ -146,12 +185,12 @@ final class GoldenFolder {
   }
 
   private static long numberOf(Player player, String group, String field) throws IOException, InterruptedException {
-    return succeed(player, "{\"request\":\"GET /v1/groups/%s\"}".formatted(group)).getFirst().answer().findValue(field).asLong();
+    return player.succeed("{\"request\":\"GET /v1/groups/%s\"}".formatted(group)).getFirst().answer().findValue(field).asLong();
   }
 
   /** No setting makes this snapshot come earlier. Each write is two changes, and the last ones give it time to be saved. */
   private static void snapshotRegisters(Player player) throws IOException, InterruptedException {
-    succeed(player, """
+    player.succeed("""
         {"request":"PUT /v1/registers/filler","body":"x"}
         """.repeat(RegisterLimits.STANDARD.snapshotAfter() / 2 + 200));
   }
@@ -164,16 +203,10 @@ final class GoldenFolder {
     backup(node, folder, "create %1$s/%2$s --key-file %1$s/key --without files".formatted(ENCRYPTED, BACKUP));
   }
 
-  private static void backup(SingleNode node, Path folder, String arguments) throws IOException, InterruptedException {
+  static void backup(SingleNode node, Path folder, String arguments) throws IOException, InterruptedException {
     String line = "backup %s --endpoint %s --token-file data/%s".formatted(arguments, node.url(), LocalToken.FILE);
     Cli.Result result = Cli.run(folder, line.split(" "));
     assertThat(result.status()).as(result.err()).isZero();
-  }
-
-  private static List<Exchange> succeed(Player player, String script) throws IOException, InterruptedException {
-    List<Exchange> answered = player.record(Exchange.parseAll(script));
-    assertThat(answered).filteredOn(exchange -> exchange.answer().path("status").asInt() / 100 != 2).isEmpty();
-    return answered;
   }
 
   private static String script(String name) throws IOException {

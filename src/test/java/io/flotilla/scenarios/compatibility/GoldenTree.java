@@ -1,6 +1,7 @@
 package io.flotilla.scenarios.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.scenarios.cluster.Await;
 import java.io.IOException;
@@ -10,9 +11,12 @@ import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.QuotaExceededException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
 
@@ -54,6 +58,7 @@ final class GoldenTree implements AutoCloseable {
     client.multi(List.of(Op.check(root, 0), Op.setData(root, data, 0),
         Op.create("/imported/item-", data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL)));
     writeAndReadInOneCommand(client, root);
+    exceedQuota(client, root + "-limited");
 
     ZooKeeper leaving = connect(node);
     leaving.create(root + "/container/gone", data, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -68,6 +73,21 @@ final class GoldenTree implements AutoCloseable {
       client.exists(root, false, (_, _, _, _) -> {}, null);
     }
     client.exists(root, false);
+  }
+
+  /** The refused write is in the log too, so each replay must refuse it again. */
+  private static void exceedQuota(ZooKeeper client, String path) throws Exception {
+    create(client, path, "");
+    create(client, path + "/first", "before the quota");
+    StatsTrack limits = new StatsTrack();
+    limits.setCountHardLimit(3);
+    SetQuotaCommand.createQuota(client, path, limits);
+    create(client, path + "/second", "fits");
+    assertThatThrownBy(() -> create(client, path + "/refused", "")).isInstanceOf(QuotaExceededException.class);
+  }
+
+  private static void create(ZooKeeper client, String path, String data) throws Exception {
+    client.create(path, data.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
   private ZooKeeper connect(SingleNode node) throws IOException {

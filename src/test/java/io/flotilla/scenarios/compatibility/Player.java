@@ -77,6 +77,22 @@ final class Player implements AutoCloseable {
     return answered;
   }
 
+  /** Like {@link #record}, but each request must succeed, unless its line has an answer with another status. */
+  List<Exchange> succeed(String script) throws IOException, InterruptedException {
+    List<Exchange> answered = new ArrayList<>();
+    for (Exchange line : Exchange.parseAll(script)) {
+      answered.addAll(record(List.of(line)));
+      JsonNode answer = answered.getLast().answer();
+      var status = assertThat(answer.path("status").asInt()).as("%s: %s", line.title(), answer);
+      if (line.answer() != null && line.answer().has("status")) {
+        status.isEqualTo(line.answer().path("status").asInt());
+      } else {
+        status.isBetween(200, 299);
+      }
+    }
+    return answered;
+  }
+
   /** Replaces the variables that answers have set. The others stay, because a later node has other ports. */
   String expandKept(String text) {
     return expand(text, variables);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <ol>
  * <li>Add what the level can store to {@code golden-script}, both before and after the restart, with questions about it.
- * <li>Write the requests and commands that the level adds into a FILE like {@code exchanges.jsonl}, without answers.
+ *     Name its records in {@code GoldenContentsTest}.
+ * <li>Write the requests, commands and options that the level adds into a FILE like {@code exchanges.jsonl}, without answers.
  *     Those of former levels are replayed from their own files.
  * <li>Run {@code mvn verify -Dtest=Recorder -Dlevel=N -Dexchanges=FILE}, and read the recorded answers.
  * <li>Raise {@code Levels.OPEN}, and add the digests to {@code ReleasedFilesTest}.
@@ -37,6 +38,7 @@ class Recorder {
     Zips.pack(home.resolve("examples/src"), Levels.file(level, ReleasedExamplesTest.SOURCES));
     GoldenFolder.record(level, scratch);
     GoldenMachineTest.record(level, scratch.resolve("embedded"));
+    GoldenQuarantineTest.record(level, scratch.resolve("quarantine"));
     try (LocalCluster cluster = ExchangesTest.startCluster(level, scratch);
         Player player = ExchangesTest.playerOf(cluster)) {
       Exchange.writeAll(player.record(Exchange.readAll(Path.of(System.getProperty("exchanges")))), exchanges);

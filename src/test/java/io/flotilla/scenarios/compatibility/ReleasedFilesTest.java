@@ -29,7 +29,10 @@ class ReleasedFilesTest {
       "4, commands.txt, 73a471e746774fb0",
       "5, formats.txt, d14d7cc383a134a8",
       "5, api.txt, ad7f93d7247be949",
-      "5, commands.txt, 8dd25479be4872bc"})
+      "5, commands.txt, 8dd25479be4872bc",
+      "6, formats.txt, 35e50ad48ec71a2d",
+      "6, api.txt, a3fe8c9b24b0e81c",
+      "6, commands.txt, 66648345f5e27957"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -77,7 +80,17 @@ class ReleasedFilesTest {
       "5, encrypted.zip, 7870b68197ad0bb7",
       "5, examples.zip, 20dc1939e597d6c7",
       "5, exchanges.jsonl, e8b4f1810ed2e3d3",
-      "5, machine.zip, 44a6899520fb7df1"})
+      "5, machine.zip, 44a6899520fb7df1",
+      "6, application.conf, c19f6efcd63e1b89",
+      "6, backup.gz, 4108eb470c59b00f",
+      "6, backups.zip, e69689bbe52ce6ed",
+      "6, data-answers.jsonl, dafce14d48c8bea4",
+      "6, data.zip, 5983509419ef753f",
+      "6, encrypted.zip, e4936bb573a2d06a",
+      "6, examples.zip, aba20fae6c07d036",
+      "6, exchanges.jsonl, 65b2f5e8b258367b",
+      "6, machine.zip, 86c6d7fa17af1b6c",
+      "6, quarantine.zip, 9b1edc52ae1485f6"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))

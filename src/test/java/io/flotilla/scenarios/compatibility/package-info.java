@@ -7,6 +7,8 @@
  *     {@code Ledger}, a list to which lines are only added.
  * <li>{@code GoldenFolderTest} and {@code ExchangesTest} replay recorded {@code Exchange}s against real nodes.
  * <li>{@code GoldenMachineTest} opens the folder of an embedded node with a user's state machine.
+ * <li>{@code GoldenQuarantineTest} opens the folders of three nodes, one of which has a quarantined replica.
+ * <li>{@code GoldenContentsTest} proves that a folder has the records of its level. {@code GoldenBackupTest} restores its quotas.
  * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of a release.
  * <li>{@code Recorder} creates the files of a level once, and {@code ReleasedFilesTest} keeps them unchanged.
  * </ul>
