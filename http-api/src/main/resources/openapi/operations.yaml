@@ -44,7 +44,7 @@ paths:
       operationId: checkReadinessForTraffic
       tags: [operations]
       summary: Check that the node can serve the groups that have a leader
-      description: Like `/readyz`, but groups without a leader do not count as long as one group of the node has a leader.
+      description: Like `/readyz`, but groups without a leader and lagging learners do not count as long as one group of the node has a leader.
       security: []
       parameters:
         - $ref: '#/components/parameters/ProbeTimeout'

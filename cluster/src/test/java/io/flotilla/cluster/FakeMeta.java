@@ -119,7 +119,12 @@ public final class FakeMeta implements AutoCloseable {
 
   /** Starts a replica that only reports this role, and knows no leader. */
   public void spawnWithoutLeader(String groupId, String role) {
-    ReplicaStatus status = new ReplicaStatus(groupId, PeerId.of("n1"), role, Optional.empty(), 0, 0, 0, 0, 0, Membership.NONE, false, 0, 0, 0, 0);
+    spawnLagging(groupId, role, Optional.empty(), Membership.NONE);
+  }
+
+  /** Starts a replica that only reports its status, and has not caught up. */
+  public void spawnLagging(String groupId, String role, Optional<PeerId> leader, Membership membership) {
+    ReplicaStatus status = new ReplicaStatus(groupId, PeerId.of("n1"), role, leader, 0, 0, 0, 0, 0, membership, false, 0, 0, 0, 0);
     testKit.spawn(Behaviors.receive(RaftPeer.Command.class).onMessage(RaftPeer.GetStatus.class, question -> {
       question.replyTo().tell(status);
       return Behaviors.same();

@@ -58,7 +58,16 @@ final class ArrivedReads {
     switch (mode) {
       case LINEARIZABLE -> toConfirm.computeIfAbsent(linearizable, _ -> new ArrayList<>()).add(query);
       case LEASE -> toConfirm.computeIfAbsent(Input.ReadMode.LEASE, _ -> new ArrayList<>()).add(query);
-      case STALE -> unconfirmed.add(query);
+      case STALE -> addStale(query);
+    }
+  }
+
+  /** A new replica knows no members until it gets its first data. Its answer would say that the group is empty. */
+  private void addStale(WaitingQuery query) {
+    if (state.membership().voters().isEmpty()) {
+      refusals.add(replyTo, new Reply.NotLeader(query.read().requestId()));
+    } else {
+      unconfirmed.add(query);
     }
   }
 

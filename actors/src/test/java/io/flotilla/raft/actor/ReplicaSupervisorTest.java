@@ -107,6 +107,15 @@ class ReplicaSupervisorTest {
   }
 
   @Test
+  void aNewReplicaRefusesStaleReadsWhileItIsEmpty() {
+    TestCluster cluster = cluster();
+    cluster.start(N1, Membership.NONE);
+    cluster.awaitStatus(N1, ReplicaStatus::isRunning);
+
+    assertThat(cluster.ask(N1, List.of(cluster.staleRead()))).singleElement().isInstanceOf(Reply.NotLeader.class);
+  }
+
+  @Test
   void onlyTheLeaderClaimsToLead() {
     TestCluster cluster = cluster().start("n1", "n2", "n3");
     PeerId leader = cluster.leader();

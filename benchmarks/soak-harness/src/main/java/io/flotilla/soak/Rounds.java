@@ -111,6 +111,7 @@ final class Rounds {
       checkNodes();
       if (chore instanceof Chore.RemoveFourth) {
         cluster.retireFourth();
+        cluster.awaitReady();
       }
       if (!(chore instanceof Chore.Nothing)) {
         chores.pass();

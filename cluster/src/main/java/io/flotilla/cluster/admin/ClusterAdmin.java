@@ -111,7 +111,8 @@ public interface ClusterAdmin {
    *
    * @param reasons why it is not ready; empty: it is ready
    * @param groupsWithoutLeader the groups whose replicas on this node know no leader
-   * @param lacksOnlyLeaders the node has no other reason, and knows the leader of another group. So it is not cut off
+   * @param lacksOnlyLeaders the only reasons are such groups, and learners that catch up. The node knows some group's leader, so it is
+   *     not cut off
    * @param groupsToRepair the groups whose replicas on this node are lost, damaged or quarantined
    * @param isRemoved whether the node was removed from the cluster
    */

@@ -61,13 +61,19 @@ record ReadinessCheck(NodeQuestions questions, ActorRef<GroupManager.Command> ma
       }
       // A replica that still recovers knows no leader either, but its group lacks its vote.
       boolean allRun = statuses.stream().allMatch(status -> status.filter(ReplicaStatus::isRunning).isPresent());
-      boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();
-      boolean knowsSomeLeaders = !withoutLeader.isEmpty() && withoutLeader.size() < expected.size();
+      boolean hasLaggingVoter = statuses.stream().flatMap(Optional::stream).anyMatch(ReadinessCheck::isLaggingVoter);
+      boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || hasLaggingVoter;
+      boolean knowsSomeLeaders = withoutLeader.size() < expected.size();
       return new Readiness(expected.isEmpty() && !hosted.registered()
           ? List.of("this node is not registered yet, because that needs a leader of the group meta" + hintAtUnknownAddresses())
           : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList(),
-          List.copyOf(withoutLeader), knowsSomeLeaders && !hasOwnFault, hosted.groupsToRepair(), false);
+          List.copyOf(withoutLeader), !reasons.isEmpty() && knowsSomeLeaders && !hasOwnFault, hosted.groupsToRepair(), false);
     });
+  }
+
+  /** A learner does not count. Otherwise a drain or a repair, which gives many nodes a new replica, would take them all out of service. */
+  private static boolean isLaggingVoter(ReplicaStatus status) {
+    return status.leaderId().isPresent() && !status.hasCaughtUp() && status.membership().isVoter(status.self());
   }
 
   private String hintAtUnknownAddresses() {

@@ -86,7 +86,7 @@ record Delivery(GroupRequest request, long deadlineTick, long retryTick, int att
     };
   }
 
-  /** A replica denies a stale query only while it starts or stops, so the next attempt is not urgent. */
+  /** A replica denies a stale query only while it starts, stops or is still empty, so the next attempt is not urgent. */
   private Step onDenial(long id, long tick) {
     return request.isStale() ? pauseUntil(tick + 1) : repeatIfLatest(id);
   }

@@ -21,6 +21,8 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.raft.Membership;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.machine.LevelProtocol;
 import io.flotilla.raft.machine.LeveledStateMachine;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -237,6 +240,19 @@ class RegistryAdminTest {
     ClusterAdmin.Readiness readiness = done(admin.readiness());
 
     assertThat(readiness.ready()).isFalse();
+    assertThat(readiness.forTraffic().ready()).isEqualTo(getsTraffic);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, true", "n1, false"})
+  void aReplicaThatCatchesUpKeepsTrafficAwayOnlyIfItVotes(String voter, boolean getsTraffic) {
+    PeerId leader = PeerId.of("n3");
+    meta.spawnLagging("g7", "follower", Optional.of(leader), Membership.ofVoters(Set.of(leader, PeerId.of(voter))));
+    hosted = hosted(true, "meta", "g7");
+
+    ClusterAdmin.Readiness readiness = done(admin.readiness());
+
+    assertThat(readiness.reasons()).singleElement().asString().contains("catching up");
     assertThat(readiness.forTraffic().ready()).isEqualTo(getsTraffic);
   }
 

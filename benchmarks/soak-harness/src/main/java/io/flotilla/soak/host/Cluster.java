@@ -127,9 +127,12 @@ public final class Cluster {
     Time.await("all nodes to be ready", START_LIMIT, () -> allPass("/readyz"));
   }
 
-  /** The members that do not pass their probe {@code /readyz}. */
-  public List<Host> unready() throws InterruptedException {
-    return failing("/readyz");
+  /**
+   * The members that are not ready, each with its answer. A drain may begin only after the fault, and has its own time limit. Meanwhile the
+   * other nodes copy its replicas, so they need only be ready for traffic.
+   */
+  public List<String> unready() throws InterruptedException {
+    return failing(isFourthLeaving ? "/readyz/traffic" : "/readyz");
   }
 
   /** Whether {@code /readyz} refuses, and names a stall as a reason. */
@@ -151,18 +154,15 @@ public final class Cluster {
     return failing(probe).isEmpty();
   }
 
-  private List<Host> failing(String probe) throws InterruptedException {
-    List<Host> failing = new ArrayList<>();
+  private List<String> failing(String probe) throws InterruptedException {
+    List<String> failing = new ArrayList<>();
     for (Host host : isFourthLeaving ? permanent() : members()) {
-      if (!passes(host, probe)) {
-        failing.add(host);
+      Optional<HttpResponse<String>> answer = ask(host, probe);
+      if (answer.isEmpty() || answer.get().statusCode() != 200) {
+        failing.add(host + ": " + answer.map(HttpResponse::body).orElse("no answer"));
       }
     }
     return failing;
-  }
-
-  private boolean passes(Host host, String probe) throws InterruptedException {
-    return ask(host, probe).filter(answer -> answer.statusCode() == 200).isPresent();
   }
 
   private Optional<HttpResponse<String>> ask(Host host, String probe) throws InterruptedException {
