@@ -71,6 +71,7 @@ class BenchmarkScriptsTest {
   @ParameterizedTest
   @CsvSource({"rate, 900 1200 300, 300 600 600, 900 | 600 | 1.50 | 0.50 to 3.00",
       "cost, 2 4, 8 4, 3.00 | 6.00 | 2.00 | 1.00 to 4.00",
+      "cost, 12.26, 22.24, 12.3 | 22.2 | 1.81 | 1.81 to 1.81",
       "cost, 12.5, 0.25, 12.5 | 0.250 | 0.02 | 0.02 to 0.02"})
   void aRatioIsTheQuotientOfTheMediansWithTheRangeOfTheRounds(String kind, String ours, String theirs, String cells) throws Exception {
     Cli.Result result = bash("""
