@@ -22,6 +22,7 @@ final class Jobs {
   private static final int TEXTS = 20;
   private static final int WORDS_IN_TEXT = 5000;
   private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   private enum Phase { CLEARING, SUBMITTING, RUNNING }
 
@@ -57,14 +58,14 @@ final class Jobs {
 
   Worker worker() {
     beganNanos = Time.nowNanos();
-    return new Worker(Service.KEYS, "submitter of jobs", route, 1, Duration.ofSeconds(2), _ -> advance());
+    return new Worker(Service.KEYS, "submitter of jobs", route, 1, POLL_INTERVAL, _ -> advance());
   }
 
   /** Checks the job that was in progress when the worker stopped. */
   void finish() throws InterruptedException, TimeoutException {
     while (phase != Phase.CLEARING && !rule.isBroken()) {
       Retries.untilAnswered("finishing the last job", this::advance);
-      Thread.sleep(Duration.ofMillis(500));
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
