@@ -56,11 +56,12 @@ record Delivery(GroupRequest request, long deadlineTick, long retryTick, int att
   /**
    * How often the timeout of the next attempt is doubled. A bulky request may only be slow. Its copy would queue up behind it, and that
    * of a command is also replicated and synced. Without a backoff, a group that falls behind by one timeout would get several times its load.
+   * A refused attempt is in no queue, so only those without a reply count.
    */
   int timeoutDoublings() {
     int bytes = request.payload().length;
     boolean isBulky = request.isCommand() ? bytes > MAX_CHEAP_COMMAND_BYTES : Outbox.isLarge(bytes);
-    return isBulky ? Math.min(attempts + 1, MAX_DOUBLINGS) : 0;
+    return isBulky ? Math.min(open.size() + 1, MAX_DOUBLINGS) : 0;
   }
 
   Delivery onSent(long id, long timeoutTick) {

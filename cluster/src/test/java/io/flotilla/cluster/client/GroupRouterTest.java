@@ -323,6 +323,27 @@ class GroupRouterTest {
   }
 
   @Test
+  void aRefusedAttemptDoesNotDelayTheRetryOfALostOne() {
+    knowLeader("n1");
+    CompletableFuture<GroupReply> reply = router.send(Kind.COMMAND, new byte[2000], true);
+    for (int refusals = 0; refusals < 2; refusals++) {
+      Received sent = router.received("n1").getFirst();
+      reply(sent, new Reply.Overloaded(sent.request().requestId(), false));
+      router.pass(PAUSE);
+    }
+    assertThat(router.received("n1")).as("the attempt that is lost").hasSize(1);
+
+    for (int step = 0; step < 11; step++) {
+      CompletableFuture<GroupReply> _ = router.command("sign of life");
+      router.received("n1").forEach(RouterFixture::answer);
+      router.pass(Duration.ofMillis(200));
+    }
+    router.received("n1").forEach(RouterFixture::answer);
+    router.pass(LIMIT);
+    assertThat(reply.join()).isInstanceOf(Answered.class);
+  }
+
+  @Test
   void closingReportsTheOutcomeOfEachRequest() {
     knowLeader("n1");
     CompletableFuture<GroupReply> sent = router.command("a");
