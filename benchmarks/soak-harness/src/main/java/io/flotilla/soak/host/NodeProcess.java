@@ -145,7 +145,7 @@ public final class NodeProcess {
     return List.of(
         // The nodes share a few cores, and restart every minute. The optimising compiler would take half of the CPU time.
         "-XX:TieredStopAtLevel=1",
-        // Only that compiler uses the CPU's instructions for AES-GCM. Without them, it takes five times as long as ChaCha20, and large
+        // Only that compiler uses the CPU's instructions for AES-GCM. Without them, AES takes five times as long as ChaCha20, and large
         // values would saturate the cores.
         "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256",
         // Otherwise resident memory would grow for as long as the heap has unused pages.
