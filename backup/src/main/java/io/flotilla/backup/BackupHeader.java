@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.zookeeper.tree.SavedZnode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  */
 public record BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid, OptionalLong etcdRevision,
     List<String> parts, List<String> lacks) {
+  /** How far a backup's time may be ahead of a command's clock. Beyond that, one of the two clocks counts as wrong. */
+  public static final Duration MAX_LEAD = Duration.ofMinutes(15);
+
   /** A backup has the lowest format that can hold it, so that older programs can read it. */
   private static final int FORMAT = 1;
   private static final int FORMAT_WITH_TREE = 2;

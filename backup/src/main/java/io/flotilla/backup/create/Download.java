@@ -1,5 +1,6 @@
 package io.flotilla.backup.create;
 
+import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.calls.BackupChoice;
 import io.flotilla.backup.calls.PartCalls;
@@ -11,6 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Fetches the file of a backup, and verifies it as it passes. */
 record Download(PartCalls cluster, String id, BackupChoice choice, CommandContext context) {
@@ -52,9 +55,19 @@ record Download(PartCalls cluster, String id, BackupChoice choice, CommandContex
     InputStream body = cluster.download(id, choice);
     try (Progress progress = context.progress("saving", Progress.Unit.BYTES, Progress.UNKNOWN);
         BackupReader reader = BackupReader.open(copying(progress.counting(body), target))) {
+      requireNotAhead(reader.header().time());
       return Contents.read(reader, onFiles);
     } catch (IOException failure) {
       throw new BrokenException(failure);
+    }
+  }
+
+  /** Until its time has come, such a backup could not be restored, and would pass for the newest. */
+  private void requireNotAhead(Instant time) {
+    Instant now = context.now();
+    if (time.isAfter(now.plus(BackupHeader.MAX_LEAD))) {
+      throw new CommandFailedException(("the node's clock shows %s, but this machine's shows %s, so no backup was made; "
+          + "correct the wrong clock, or use another node").formatted(time.truncatedTo(ChronoUnit.SECONDS), now.truncatedTo(ChronoUnit.SECONDS)));
     }
   }
 

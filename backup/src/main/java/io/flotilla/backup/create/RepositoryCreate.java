@@ -12,9 +12,11 @@ import io.flotilla.backup.repository.Stock;
 import io.flotilla.backup.repository.Storage;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.work.CommandContext;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +28,19 @@ record RepositoryCreate(Repository repository, Download download, boolean copies
     try (RunMark mark = RunMark.ofCreate(repository.storage(), context.randomLong())) {
       check.run(mark.name());
       repository.claim(clusterId);
-      return create(mark);
+      List<String> earlier = repository.ids();
+      NewBackup.Created created = create(mark);
+      requireNewest(created.manifest().id(), earlier);
+      return created;
+    }
+  }
+
+  /** The backup stays, because it has the newest data whichever clock was wrong. */
+  private static void requireNewest(String id, List<String> earlier) {
+    if (!earlier.isEmpty() && earlier.getLast().compareTo(id) > 0) {
+      throw new CommandFailedException(("backup %s is stored, but the earlier backup %s has a later time, so it passes for the newest. "
+          + "If the node's clock is wrong, correct it. Otherwise discard the earlier backup by deleting %s")
+          .formatted(id, earlier.getLast(), Manifest.nameOf(earlier.getLast())));
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.backup.BackupHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -46,6 +47,11 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
     return TIME.parse(id, Instant::from);
   }
 
+  /** The age of such a backup is unknown, so it must take no other's place. */
+  static boolean isFromFuture(String id, Instant now) {
+    return id.compareTo(idAt(now.plus(BackupHeader.MAX_LEAD))) > 0;
+  }
+
   /** Whether this is the name of any of a backup's three files. */
   static boolean isOfBackup(String name) {
     return FILE.matcher(name).matches();
@@ -55,7 +61,7 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
     return name.substring(FOLDER.length(), name.lastIndexOf('.'));
   }
 
-  static String nameOf(String id) {
+  public static String nameOf(String id) {
     return FOLDER + id + ".json";
   }
 

@@ -5,6 +5,7 @@ import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Pause;
 import io.flotilla.work.Progress;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -130,10 +131,11 @@ public record Pruning(Repository repository, Retention retention, CommandContext
       throw new CommandFailedException("%s has packs, but no backup in %s, so nothing was deleted"
           .formatted(repository.storage(), Manifest.FOLDER));
     }
+    Instant now = context.now();
     Set<String> unwanted = new HashSet<>(listed);
-    unwanted.removeAll(retention.keptOf(listed));
+    unwanted.removeAll(retention.keptOf(listed, now));
     SortedMap<String, List<String>> keptForParts = newestOfEachPart(backups.stream()
-        .filter(backup -> listed.contains(backup.id())).toList());
+        .filter(backup -> listed.contains(backup.id())).toList(), now);
     keptForParts.keySet().retainAll(unwanted);
     unwanted.removeAll(keptForParts.keySet());
     List<Manifest> removed = backups.stream().filter(backup -> unwanted.contains(backup.id())).toList();
@@ -146,9 +148,10 @@ public record Pruning(Repository repository, Retention retention, CommandContext
   }
 
   /** The parts, by the id of the newest backup that has them. */
-  static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst) {
+  static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst, Instant now) {
     Map<String, String> newest = new TreeMap<>();
-    oldestFirst.forEach(backup -> backup.parts().forEach(part -> newest.put(part, backup.id())));
+    oldestFirst.stream().filter(backup -> !Manifest.isFromFuture(backup.id(), now))
+        .forEach(backup -> backup.parts().forEach(part -> newest.put(part, backup.id())));
     return new TreeMap<>(newest.keySet().stream().collect(Collectors.groupingBy(newest::get)));
   }
 

@@ -1,6 +1,7 @@
 package io.flotilla.backup.repository;
 
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -15,9 +16,11 @@ import java.util.function.UnaryOperator;
  * Those are of UTC, and a week begins on Monday. The newest backup always stays.
  */
 public record Retention(int last, int days, int weeks, int months) {
-  /** The ids must be sorted, the oldest first. */
-  Set<String> keptOf(List<String> ids) {
-    Set<String> kept = new TreeSet<>(ids.reversed().stream().limit(Math.max(1, last)).toList());
+  /** The ids must be sorted, the oldest first. A backup from the future stays, and does not count. */
+  Set<String> keptOf(List<String> all, Instant now) {
+    List<String> ids = all.stream().filter(id -> !Manifest.isFromFuture(id, now)).toList();
+    Set<String> kept = new TreeSet<>(all.subList(ids.size(), all.size()));
+    kept.addAll(ids.reversed().stream().limit(Math.max(1, last)).toList());
     kept.addAll(newestOfEach(ids, days, day -> day));
     kept.addAll(newestOfEach(ids, weeks, day -> day.with(DayOfWeek.MONDAY)));
     kept.addAll(newestOfEach(ids, months, day -> day.withDayOfMonth(1)));

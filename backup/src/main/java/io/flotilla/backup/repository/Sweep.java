@@ -6,6 +6,7 @@ import io.flotilla.backup.repository.BucketStorage.Version;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.ParallelTasks;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public final class Sweep {
   private final Repository repository;
   private final BucketStorage bucket;
   private final Retention retention;
+  private final Instant now;
   private final Pruning.Plan plan;
   private final boolean isDryRun;
   private final List<String> notes = new ArrayList<>();
@@ -59,6 +61,7 @@ public final class Sweep {
     this.repository = pruning.repository();
     this.bucket = bucket;
     this.retention = pruning.retention();
+    this.now = pruning.context().now();
     this.plan = plan;
     this.isDryRun = isDryRun;
   }
@@ -147,7 +150,7 @@ public final class Sweep {
       return Optional.empty();
     }
     List<String> ids = manifests.stream().map(Version::name).map(Manifest::idOf).sorted().toList();
-    Set<String> byRules = retention.keptOf(Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList());
+    Set<String> byRules = retention.keptOf(Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList(), now);
     Set<String> forParts = newestOfEachPart(manifests);
     return ids.stream().filter(id -> byRules.contains(id) || forParts.contains(id)).findFirst();
   }
@@ -163,7 +166,7 @@ public final class Sweep {
       }
     }
     backups.sort(Comparator.comparing(Manifest::id));
-    return Pruning.newestOfEachPart(backups).keySet();
+    return Pruning.newestOfEachPart(backups, now).keySet();
   }
 
   private void destroyAll(Collection<List<Version>> files, List<Version> stored) throws IOException, InterruptedException {

@@ -63,7 +63,8 @@ final class RestoreStart {
     long revision = ShardAdmin.unusedRevision(now);
     boolean isUsed = revision <= backup.revision() || states.any(state -> state.hasSeen(revision));
     if (now.isBefore(backup.time()) || isUsed) {
-      return conflict("the node's clock shows %s, which is behind the backup of %s, or behind an earlier restore; correct it"
+      return conflict(("the node's clock shows %s, which is behind the backup of %s, or behind an earlier restore; correct it. "
+          + "If the backup's time is wrong, choose another backup")
           .formatted(now.truncatedTo(ChronoUnit.SECONDS), backup.time().truncatedTo(ChronoUnit.SECONDS)));
     }
     return Answer.after(BackupClient.ofMeta(planner.overview()), overview ->

@@ -43,6 +43,8 @@ public final class FakeFileNode implements PartCalls {
   /** The chunk of each object, which also gives its bytes. */
   public final SortedMap<String, Long> objects = new ConcurrentSkipListMap<>();
   public final AtomicLong sentPieces = new AtomicLong();
+  /** The node's clock, in days since 1970. Each backup first adds a day. */
+  public final AtomicLong days = new AtomicLong();
   public volatile long seed = 1;
   /** The parts that the cluster has, and those of them that the next backups leave out. */
   public volatile List<String> parts = List.of(Parts.FILES);
@@ -50,7 +52,6 @@ public final class FakeFileNode implements PartCalls {
   public volatile List<BucketSetting> settings = List.of();
 
   private final AtomicLong chunks = new AtomicLong();
-  private final AtomicLong days = new AtomicLong();
 
   /** Writes the objects with these numbers again. */
   public void write(int from, int to) {
