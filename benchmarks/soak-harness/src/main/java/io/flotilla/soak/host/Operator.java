@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -140,13 +141,17 @@ public final class Operator {
 
   private static <T> T repeat(String what, Task<T> task) throws InterruptedException, TimeoutException {
     long deadlineNanos = Time.nowNanos() + LIMIT.toNanos();
+    // The deadline may cut the last attempt short, so only the one before it may show the cause.
+    Optional<String> before = Optional.empty();
     while (true) {
       try {
         return task.attempt(deadlineNanos);
       } catch (IOException failure) {
         if (Time.nowNanos() + PAUSE.toNanos() > deadlineNanos) {
-          throw new TimeoutException("could not %s within %d s: %s".formatted(what, LIMIT.toSeconds(), failure.getMessage()));
+          throw new TimeoutException("could not %s within %d s: %s%s".formatted(what, LIMIT.toSeconds(), failure.getMessage(),
+              before.map(reason -> "\nThe attempt before: " + reason).orElse("")));
         }
+        before = Optional.ofNullable(failure.getMessage());
         Thread.sleep(PAUSE);
       }
     }
