@@ -30,9 +30,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,7 @@ class SickNodeTest {
   private static final String STALLED = "the disk is stalled";
   private static final String TO_N1 = "{\"node\":\"n1\"}";
   private static final long N1 = Replicas.memberIdOf("n1");
+  private static final Pattern ROLE_CHANGE = Pattern.compile("(?<replica>\\S+) t\\d+ is (?<role>\\S+), leader .*");
 
   @TempDir
   private Path folder;
@@ -91,6 +96,7 @@ class SickNodeTest {
         awaitServing(health, "SERVING");
         awaitProbe("/health", "200");
       }
+      assertThat(endsOfLeadership(n1)).anyMatch(line -> line.contains(RoleReason.STALLED.clause()));
       awaitStatus(n3, 0, "You can lose any one node.");
       awaitText(n3, "/v1/cluster/history", "because its disk or state machine was stalled");
       awaitText(n3, "/v1/cluster/history", "n1: the disk works again");
@@ -120,9 +126,24 @@ class SickNodeTest {
 
       n1.expect("PUT", "/v1/kv/slow", "written");
       for (NodeProcess node : nodes) {
-        assertThat(node.log()).contains("works again").doesNotContain(RoleReason.STALLED.clause());
+        assertThat(node.log()).contains("works again");
+        assertThat(endsOfLeadership(node)).noneMatch(line -> line.contains(RoleReason.STALLED.clause()));
       }
     }
+  }
+
+  /** A stalled candidate gives up for the same reason as a leader. On a busy machine, an election can begin at any time. */
+  private static List<String> endsOfLeadership(NodeProcess node) throws IOException {
+    Set<String> leaders = new HashSet<>();
+    List<String> ends = new ArrayList<>();
+    for (MatchResult change : ROLE_CHANGE.matcher(node.log()).results().toList()) {
+      if (change.group("role").equals("leader")) {
+        leaders.add(change.group("replica"));
+      } else if (leaders.remove(change.group("replica"))) {
+        ends.add(change.group());
+      }
+    }
+    return ends;
   }
 
   private void expectStalledProbes(NodeProcess n1) throws Exception {
@@ -185,7 +206,8 @@ class SickNodeTest {
       n3.start("n3", config());
       nodes.forEach(NodeProcess::awaitReady);
 
-      disk.occupy(disk.freeBytes() - (20 << 20));
+      // The node needs 30 MiB. It reclaims 18 MiB at once, which RocksDB has preallocated for its log.
+      disk.occupy(disk.freeBytes() - (4 << 20));
       Await.until("n1 has its alarm", () -> full.call(Method.ALARM, "{}").toString().contains("NOSPACE"));
       awaitText(n2, "/v1/cluster", "full_disk");
       Cli.Result result = EtcdPrograms.script(folder, "127.0.0.1:" + healthyPort, "etcdctl put a 1 && etcdctl endpoint health");
