@@ -26,7 +26,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SoakTest {
   private static final String SCRIPT = Path.of("benchmarks/soak").toAbsolutePath().toString();
   private static final String REFUSAL = "The soak has changed nothing, because it needs:";
-  private static final int FAULT_MINUTES = Integer.getInteger("soak.minutes", 5);
+  /** A new cluster's heap grows for some minutes. In a shorter run, that can look like a leak. */
+  private static final int FAULT_MINUTES = Integer.getInteger("soak.minutes", 10);
   private static final long LIMIT_MINUTES = FAULT_MINUTES + 25L;
 
   @TempDir
