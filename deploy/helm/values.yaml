@@ -1,4 +1,4 @@
-# The image that you have built from deploy/Dockerfile and pushed, such as registry.example.com/flotilla:1.4.0. Required.
+# The image that you have built from deploy/Dockerfile and pushed, such as registry.example.com/flotilla:1.5.0. Required.
 image: ""
 # Names of secrets.
 imagePullSecrets: []

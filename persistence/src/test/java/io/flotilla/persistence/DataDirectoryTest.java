@@ -44,8 +44,8 @@ class DataDirectoryTest {
   @Test
   void aFolderOfANewerFormatIsRefusedAndUnchanged() throws IOException {
     Files.createDirectories(path);
-    Files.writeString(path.resolve("FORMAT"), "format=8\nnodeId=n1\n");
-    assertRefusedAndUnchanged("its format is 8, this program knows only formats up to 7");
+    Files.writeString(path.resolve("FORMAT"), "format=9\nnodeId=n1\n");
+    assertRefusedAndUnchanged("its format is 9, this program knows only formats up to 8");
   }
 
   @Test

@@ -22,7 +22,8 @@ public final class Release {
       2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325", // version 1.0.0
       3, "83e686ce424d76dc0d222f6512c37b355ad17da8", // version 1.1.0
       4, "daed44dc6b636305bad00bbb4161d2d61e476423", // version 1.2.0
-      5, "7e9226ca608825927f6860012e89a8e45032d9ee"); // version 1.3.0
+      5, "7e9226ca608825927f6860012e89a8e45032d9ee", // version 1.3.0
+      6, "60883731b7d6c159a8014941d7d306168ce60a67"); // version 1.4.0
 
   private final Path home;
 
