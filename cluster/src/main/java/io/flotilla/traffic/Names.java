@@ -1,6 +1,8 @@
 package io.flotilla.traffic;
 
-/** Shortens the names that clients choose. */
+import io.flotilla.text.Printable;
+
+/** Shortens and quotes the names that clients choose. */
 final class Names {
   static final int MAX_LENGTH = 64;
 
@@ -27,5 +29,11 @@ final class Names {
       return text;
     }
     return text.substring(0, Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength) + "...";
+  }
+
+  /** For a field of a log line. A name must forge neither a field nor a line, also with an application's logging backend. */
+  static String quote(String text, int maxLength) {
+    String escaped = cut(text, maxLength).replace("\\", "\\\\").replace("\"", "\\\"");
+    return '"' + Printable.line(escaped) + '"';
   }
 }

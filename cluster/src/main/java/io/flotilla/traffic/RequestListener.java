@@ -6,4 +6,7 @@ public interface RequestListener {
   RequestListener NONE = _ -> { };
 
   void onServed(ServedRequest request);
+
+  /** A refused request is also reported as served, unless the port has refused its whole connection. */
+  default void onRefused(Refusal refusal) {}
 }

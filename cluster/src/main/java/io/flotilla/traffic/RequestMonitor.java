@@ -10,9 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
-/** Receives the requests of all ports of a node. It counts them by client and key, and logs the slow ones. Thread-safe. */
+/** Receives the requests of all ports of a node. It counts them by client and key, and logs the slow and refused ones. Thread-safe. */
 public final class RequestMonitor implements RequestListener {
   public static final String LOGGER = "flotilla.slow-requests";
+  public static final String REFUSALS_LOGGER = "flotilla.refusals";
 
   /** A node's traffic, in no order. It has one total for each port with traffic. */
   public record Report(Duration window, List<Usage> rows) {}
@@ -23,19 +24,25 @@ public final class RequestMonitor implements RequestListener {
   private final Delays loops = new Delays();
   private final Map<ClientPort, RecentUsage> usage = new EnumMap<>(ClientPort.class);
   private final Map<ClientPort, SlowRequestLog> slow = new EnumMap<>(ClientPort.class);
+  private final Map<ClientPort, Map<Refusal.Kind, RefusalLog>> refusals = new EnumMap<>(ClientPort.class);
 
-  /** The lines are no warnings, because the first requests of a healthy JVM are slow too. */
+  /** The lines are no warnings, because the first requests of a healthy JVM are slow too, and a refusal is no fault of the node. */
   public RequestMonitor(Duration threshold, LongSupplier clockNanos) {
-    this(threshold, clockNanos, line -> LoggerFactory.getLogger(LOGGER).info("{}", line));
+    this(threshold, clockNanos, line -> LoggerFactory.getLogger(LOGGER).info("{}", line),
+        line -> LoggerFactory.getLogger(REFUSALS_LOGGER).info("{}", line));
   }
 
-  RequestMonitor(Duration threshold, LongSupplier clockNanos, Consumer<String> log) {
+  RequestMonitor(Duration threshold, LongSupplier clockNanos, Consumer<String> slowLog, Consumer<String> refusalLog) {
     long startNanos = clockNanos.getAsLong();
     this.uptimeNanos = () -> clockNanos.getAsLong() - startNanos;
     this.thresholdNanos = threshold.isZero() ? Long.MAX_VALUE : threshold.toNanos();
     for (ClientPort port : ClientPort.values()) {
       usage.put(port, new RecentUsage(port));
-      slow.put(port, new SlowRequestLog(disk, loops, log));
+      slow.put(port, new SlowRequestLog(disk, loops, slowLog));
+      refusals.put(port, new EnumMap<>(Refusal.Kind.class));
+      for (Refusal.Kind kind : Refusal.Kind.values()) {
+        refusals.get(port).put(kind, new RefusalLog(refusalLog));
+      }
     }
   }
 
@@ -51,6 +58,11 @@ public final class RequestMonitor implements RequestListener {
     if (request.kind() == ServedRequest.Kind.TIMED && request.durationNanos() >= thresholdNanos) {
       slow.get(request.port()).onSlow(request, nowNanos);
     }
+  }
+
+  @Override
+  public void onRefused(Refusal refusal) {
+    refusals.get(refusal.port()).get(refusal.kind()).onRefused(refusal, uptimeNanos.getAsLong());
   }
 
   /** An operation of a disk has taken this long, and may still be in progress. */

@@ -1,6 +1,5 @@
 package io.flotilla.traffic;
 
-import io.flotilla.text.Printable;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,9 +50,7 @@ final class SlowRequestLog {
     return delays.longestSince(sinceNanos).map(longest -> "slow(" + longest.toMillis() + "ms)").orElse("ok");
   }
 
-  /** A key must forge neither a field nor a line, also with the logging backend of an application. */
   private static String quote(String text) {
-    String escaped = Names.cut(text, ServedRequest.MAX_KEY_LENGTH).replace("\\", "\\\\").replace("\"", "\\\"");
-    return '"' + Printable.line(escaped) + '"';
+    return Names.quote(text, ServedRequest.MAX_KEY_LENGTH);
   }
 }

@@ -22,7 +22,7 @@ class RequestMonitorTest {
 
   private long nowNanos = -5000 * MILLI;
   private final List<String> lines = new ArrayList<>();
-  private final RequestMonitor monitor = new RequestMonitor(Duration.ofMillis(500), () -> nowNanos, lines::add);
+  private final RequestMonitor monitor = new RequestMonitor(Duration.ofMillis(500), () -> nowNanos, lines::add, lines::add);
 
   @Test
   void onlyATimedRequestFromTheThresholdOnIsLogged() {
@@ -37,7 +37,7 @@ class RequestMonitorTest {
 
   @Test
   void aThresholdOfZeroLogsNothing() {
-    new RequestMonitor(Duration.ZERO, () -> 0, lines::add).onServed(request(ClientPort.ETCD, Kind.TIMED, "a", 9000));
+    new RequestMonitor(Duration.ZERO, () -> 0, lines::add, lines::add).onServed(request(ClientPort.ETCD, Kind.TIMED, "a", 9000));
     assertThat(lines).isEmpty();
   }
 

@@ -63,6 +63,7 @@ final class LogbackLevels implements LogLevels {
       audit.setLevel(Level.INFO);
     }
     var _ = loggers.getLogger(RequestMonitor.LOGGER); // Otherwise it would be unknown until the first slow request.
+    var _ = loggers.getLogger(RequestMonitor.REFUSALS_LOGGER);
     system.registerOnTermination((Runnable) this::close);
   }
 
