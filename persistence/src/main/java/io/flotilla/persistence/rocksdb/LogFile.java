@@ -1,8 +1,13 @@
 package io.flotilla.persistence.rocksdb;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -10,7 +15,7 @@ import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,6 +28,8 @@ import java.util.zip.CRC32C;
  * <p>Positions are in bytes from the beginning of the file.
  */
 final class LogFile {
+  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
+  private static final ValueLayout.OfShort SHORT = ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int BLOCK_BYTES = 32 << 10;
   private static final int CRC_MASK_DELTA = 0xa282ead8;
   private static final int LENGTH_AT = 4;
@@ -42,14 +49,14 @@ final class LogFile {
 
   private final Path path;
   private final OptionalLong logNumber;
-  private final ByteBuffer bytes;
+  private final MemorySegment bytes;
   private final int headerBytes;
   private final int fullType;
 
-  private LogFile(Path path, OptionalLong logNumber, ByteBuffer bytes) {
+  private LogFile(Path path, OptionalLong logNumber, MemorySegment bytes) {
     this.path = path;
     this.logNumber = logNumber;
-    this.bytes = bytes.order(ByteOrder.LITTLE_ENDIAN);
+    this.bytes = bytes;
     this.headerBytes = logNumber.isPresent() ? NUMBERED_HEADER_BYTES : PLAIN_HEADER_BYTES;
     this.fullType = logNumber.isPresent() ? NUMBERED_FULL : PLAIN_FULL;
   }
@@ -67,7 +74,7 @@ final class LogFile {
   /** Whether a write-ahead log begins with a record of its own. It may be in use, and is then read only that far. */
   static boolean hasBegun(Path path) throws IOException {
     try (InputStream in = new FileInputStream(path.toFile())) {
-      return new LogFile(path, OptionalLong.of(numberOf(path)), ByteBuffer.wrap(in.readNBytes(NUMBERED_HEADER_BYTES))).isRecord(0);
+      return new LogFile(path, OptionalLong.of(numberOf(path)), MemorySegment.ofArray(in.readNBytes(NUMBERED_HEADER_BYTES))).isRecord(0);
     }
   }
 
@@ -78,7 +85,7 @@ final class LogFile {
 
   private static LogFile map(Path path, OptionalLong logNumber) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      return new LogFile(path, logNumber, channel.map(MapMode.READ_ONLY, 0, channel.size()));
+      return new LogFile(path, logNumber, channel.map(MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto()));
     }
   }
 
@@ -87,8 +94,8 @@ final class LogFile {
   }
 
   /** The end of the valid records at the beginning of the file. */
-  int endOfValidRecords() {
-    int position = 0;
+  long endOfValidRecords() {
+    long position = 0;
     while (isPadding(position) || isValidRecord(position)) {
       position = next(position);
     }
@@ -96,10 +103,10 @@ final class LogFile {
   }
 
   /** Whether a valid write begins after a damaged record. */
-  boolean writeBeginsAfter(int damaged) {
-    int position = damaged + 1;
-    int damagedBlockEnd = nextBlock(damaged);
-    while (position < bytes.limit()) {
+  boolean writeBeginsAfter(long damaged) {
+    long position = damaged + 1;
+    long damagedBlockEnd = nextBlock(damaged);
+    while (position < bytes.byteSize()) {
       if (isValidRecord(position)) {
         if (part(position) <= FIRST) {
           return true;
@@ -114,16 +121,16 @@ final class LogFile {
   }
 
   /** Whether the bytes at this position are a record of this file, complete or not. */
-  boolean isRecord(int position) {
-    if (bytes.limit() - position < headerBytes || part(position) < 0 || part(position) > LAST) {
+  boolean isRecord(long position) {
+    if (bytes.byteSize() - position < headerBytes || part(position) < 0 || part(position) > LAST) {
       return false;
     }
-    return logNumber.isEmpty() || bytes.getInt(position + LOG_NUMBER_AT) == (int) logNumber.getAsLong();
+    return logNumber.isEmpty() || bytes.get(INT, position + LOG_NUMBER_AT) == (int) logNumber.getAsLong();
   }
 
   /** Whether the rest of the file matches the checksum at this position. */
-  boolean isRecordUpToTheEnd(int position) {
-    return bytes.limit() - position >= headerBytes && storedCrc(position) == crc(position, bytes.limit());
+  boolean isRecordUpToTheEnd(long position) {
+    return bytes.byteSize() - position >= headerBytes && storedCrc(position) == crc(position, bytes.byteSize());
   }
 
   /** The sequence number of the first write; empty if there is none. */
@@ -132,10 +139,10 @@ final class LogFile {
   }
 
   /** The sequence number after the last complete write before {@code end}; empty if there is none. */
-  OptionalLong sequenceAfter(int end) {
-    int begun = 0;
+  OptionalLong sequenceAfter(long end) {
+    long begun = 0;
     OptionalLong sequence = OptionalLong.empty();
-    for (int position = 0; position < end; position = next(position)) {
+    for (long position = 0; position < end; position = next(position)) {
       if (isPadding(position)) {
         continue;
       }
@@ -151,49 +158,49 @@ final class LogFile {
   }
 
   /** Reads the header of a write. It may span several records, because the first one may be too short. */
-  private ByteBuffer writeHeader(int begun) {
+  private ByteBuffer writeHeader(long begun) {
     ByteBuffer header = ByteBuffer.allocate(WRITE_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    for (int position = begun; header.hasRemaining(); position = next(position)) {
+    for (long position = begun; header.hasRemaining(); position = next(position)) {
       int taken = Math.min(header.remaining(), sizeBytes(position) - headerBytes);
-      header.put(bytes.slice(position + headerBytes, taken));
+      header.put(bytes.asSlice(position + headerBytes, taken).asByteBuffer());
     }
     return header.rewind();
   }
 
-  private boolean isValidRecord(int position) {
+  private boolean isValidRecord(long position) {
     return isRecord(position)
-        && position + sizeBytes(position) <= Math.min(nextBlock(position), bytes.limit())
+        && position + sizeBytes(position) <= Math.min(nextBlock(position), bytes.byteSize())
         && storedCrc(position) == crc(position, position + sizeBytes(position));
   }
 
   /** If the end of a block is too short for a header, it is filled with zeros. */
-  private boolean isPadding(int position) {
-    int end = Math.min(nextBlock(position), bytes.limit());
+  private boolean isPadding(long position) {
+    long end = Math.min(nextBlock(position), bytes.byteSize());
     return position < end
         && nextBlock(position) - position < headerBytes
-        && IntStream.range(position, end).allMatch(i -> bytes.get(i) == 0);
+        && LongStream.range(position, end).allMatch(i -> bytes.get(JAVA_BYTE, i) == 0);
   }
 
   /** The position after the record or padding at {@code position}. */
-  private int next(int position) {
-    return isPadding(position) ? Math.min(nextBlock(position), bytes.limit()) : position + sizeBytes(position);
+  private long next(long position) {
+    return isPadding(position) ? Math.min(nextBlock(position), bytes.byteSize()) : position + sizeBytes(position);
   }
 
-  private static int nextBlock(int position) {
+  private static long nextBlock(long position) {
     return position - position % BLOCK_BYTES + BLOCK_BYTES;
   }
 
-  private int sizeBytes(int position) {
-    return headerBytes + (bytes.getShort(position + LENGTH_AT) & 0xffff);
+  private int sizeBytes(long position) {
+    return headerBytes + (bytes.get(SHORT, position + LENGTH_AT) & 0xffff);
   }
 
   /** 0 to 3 for FULL, FIRST, MIDDLE and LAST. Other values are not records. */
-  private int part(int position) {
-    return (bytes.get(position + TYPE_AT) & 0xff) - fullType;
+  private int part(long position) {
+    return (bytes.get(JAVA_BYTE, position + TYPE_AT) & 0xff) - fullType;
   }
 
-  private int storedCrc(int position) {
-    return bytes.getInt(position);
+  private int storedCrc(long position) {
+    return bytes.get(INT, position);
   }
 
   /** A checksum as RocksDB stores it. */
@@ -202,9 +209,9 @@ final class LogFile {
   }
 
   /** The checksum of a record that ends before {@code end}. It covers everything after the length. */
-  private int crc(int position, int end) {
+  private int crc(long position, long end) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(position + TYPE_AT, end - position - TYPE_AT));
+    crc.update(bytes.asSlice(position + TYPE_AT, end - position - TYPE_AT).asByteBuffer());
     return masked(crc);
   }
 }

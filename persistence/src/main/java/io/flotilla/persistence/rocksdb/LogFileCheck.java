@@ -40,7 +40,7 @@ final class LogFileCheck {
   /** Verifies the list of files of a checkpoint. It was written whole, so no crash can have torn it. */
   static void verifyWhole(Path manifest) throws IOException {
     LogFile records = LogFile.ofManifest(manifest);
-    int end = records.endOfValidRecords();
+    long end = records.endOfValidRecords();
     if (end < Files.size(manifest)) {
       throw corrupted(records, end);
     }
@@ -50,7 +50,7 @@ final class LogFileCheck {
     OptionalLong sequence = OptionalLong.empty();
     for (int i = 0; i < logs.size(); i++) {
       LogFile log = logs.get(i);
-      int end = log.endOfValidRecords();
+      long end = log.endOfValidRecords();
       OptionalLong sequenceAfter = log.sequenceAfter(end);
       sequence = sequenceAfter.isPresent() ? sequenceAfter : sequence;
       verify(log, end, sequence, firstSequence(logs.subList(i + 1, logs.size())));
@@ -62,7 +62,7 @@ final class LogFileCheck {
     return logs.stream().map(LogFile::firstSequence).flatMapToLong(OptionalLong::stream).findFirst();
   }
 
-  private static void verify(LogFile log, int end, OptionalLong sequence, OptionalLong laterSequence) {
+  private static void verify(LogFile log, long end, OptionalLong sequence, OptionalLong laterSequence) {
     boolean damaged = log.isRecord(end);
     boolean writesAreMissing = laterSequence.isPresent() && !laterSequence.equals(sequence);
     if ((damaged && writesAreMissing) || log.writeBeginsAfter(end)) {
@@ -78,14 +78,14 @@ final class LogFileCheck {
    * damaged. RocksDB would consider it torn, and lose a table whose data the logs no longer contain.
    */
   private static void verifyManifest(LogFile manifest) {
-    int end = manifest.endOfValidRecords();
+    long end = manifest.endOfValidRecords();
     verify(manifest, end, OptionalLong.empty(), OptionalLong.empty());
     if (manifest.isRecordUpToTheEnd(end)) {
       throw corrupted(manifest, end);
     }
   }
 
-  private static CorruptedDataException corrupted(LogFile log, int position) {
+  private static CorruptedDataException corrupted(LogFile log, long position) {
     return new CorruptedDataException(
         "Corrupted data in %s: the record at byte %d does not match its checksum".formatted(log.path(), position));
   }

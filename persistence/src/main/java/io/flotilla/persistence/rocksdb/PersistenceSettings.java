@@ -15,6 +15,8 @@ import java.nio.file.Path;
 public record PersistenceSettings(Path directory, boolean fsync, long memtableBytes, long diskReserveBytes) {
   private static final String AREA = "flotilla.persistence";
   private static final long MIN_MEMTABLE_BYTES = 1 << 20;
+  /** A start reads and replays logs of about twice this size. */
+  private static final long MAX_MEMTABLE_BYTES = 2L << 30;
   private static final long MIN_CACHE_BYTES = 1 << 20;
 
   /** The setting {@code blob-files}. */
@@ -36,7 +38,7 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
     return new PersistenceSettings(
         directory(reader),
         reader.choice("fsync", Fsync.class) == Fsync.ALWAYS,
-        reader.size("memtable-size", MIN_MEMTABLE_BYTES, Long.MAX_VALUE),
+        reader.size("memtable-size", MIN_MEMTABLE_BYTES, MAX_MEMTABLE_BYTES),
         reader.size("disk-reserve", 0, Long.MAX_VALUE));
   }
 

@@ -84,7 +84,7 @@ record WrittenMark(long manifestNumber, long manifestBytes, NavigableMap<Long, L
       throw new CorruptedDataException("The file %s names %s, which has been replaced"
           .formatted(manifest.resolveSibling("CURRENT"), manifest.getFileName()));
     }
-    int end = LogFile.ofManifest(manifest).endOfValidRecords();
+    long end = LogFile.ofManifest(manifest).endOfValidRecords();
     if (number == manifestNumber && end < manifestBytes) {
       throw lostEnd(manifest, end);
     }
@@ -101,14 +101,14 @@ record WrittenMark(long manifestNumber, long manifestBytes, NavigableMap<Long, L
           .filter(log -> LogFile.numberOf(log) == entry.getKey()).findFirst();
       LogFile log = LogFile.ofWrites(file.orElseThrow(() -> new CorruptedDataException(
           "The file %06d.log is missing, or %s has lost its end".formatted(entry.getKey(), manifest))));
-      int end = log.endOfValidRecords();
+      long end = log.endOfValidRecords();
       if (log.sequenceAfter(end).orElse(0) < entry.getValue()) {
         throw lostEnd(log.path(), end);
       }
     }
   }
 
-  private static CorruptedDataException lostEnd(Path file, int position) {
+  private static CorruptedDataException lostEnd(Path file, long position) {
     return new CorruptedDataException(
         "Corrupted data in %s: the record at byte %d was written completely, but is damaged or missing".formatted(file, position));
   }

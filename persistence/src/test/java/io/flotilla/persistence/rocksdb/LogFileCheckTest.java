@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.persistence.CorruptedDataException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -103,6 +104,19 @@ class LogFileCheckTest {
       log(9, write(9, 10));
       assertRefused("000007.log");
     }
+  }
+
+  /** The memtable's size bounds a log only roughly. The hole takes no space on the disk. */
+  @Test
+  void aLogMayExceedTwoGibibytes() throws IOException {
+    log(7, write(7, 1));
+    try (RandomAccessFile file = new RandomAccessFile(database.resolve("000007.log").toFile(), "rw")) {
+      file.setLength((2L << 30) + (1 << 20));
+      assertAccepted();
+      file.seek(file.length());
+      file.write(write(7, 4));
+    }
+    assertRefused("000007.log: the record at byte " + WRITE_BYTES);
   }
 
   private void assertAccepted() {
