@@ -7,6 +7,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +35,7 @@ public final class BackupGauges implements GaugeRefresh {
       return completedFuture(null);
     }
     return notes.read().thenAccept(known -> gauge.register(
-        List.of(MultiGauge.Row.of(Tags.empty(), known.lastBackupMillis().orElse(0L) / 1000)), true))
+        List.of(MultiGauge.Row.of(Tags.empty(), known.asOf(Instant.now()).lastBackupMillis().orElse(0L) / 1000)), true))
         .exceptionally(_ -> null).toCompletableFuture().completeOnTimeout(null, LIMIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

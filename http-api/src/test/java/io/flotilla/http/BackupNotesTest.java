@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.cluster.backup.BackupNotes;
 import io.flotilla.cluster.backup.BackupNotesClient;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.metrics.BackupGauges;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Which backups silence the alert, and what the cluster knows of the others. */
 class BackupNotesTest {
+  private static final long MONTH_MILLIS = Duration.ofDays(30).toMillis();
+
   private BackupNotesClient notes = new BackupNotesClient(new LocalMeta(4));
 
   @Test
@@ -29,6 +36,31 @@ class BackupNotesTest {
     assertThat(note(1, "s3-keys").lastBackupMillis()).contains(1L);
     assertThat(isLastPartial()).isTrue();
     assertThat(note(2, "s3-keys", "tree").lastBackupMillis()).contains(1L);
+  }
+
+  @Test
+  void theNextBackupReplacesOneFromAClockThatWasFarAhead() {
+    notes = new BackupNotesClient(new LocalMeta(7));
+    note(MONTH_MILLIS, "s3-keys");
+    assertThat(note(2, "s3-keys").lastBackupMillis()).contains(2L);
+    assertThat(join(notes.readPartial()).timeMillis()).isEqualTo(2);
+    assertThat(note(1).lastBackupMillis()).as("after a late note").contains(2L);
+  }
+
+  @Test
+  void belowLevel7TheLaterTimeAlwaysWins() {
+    notes = new BackupNotesClient(new LocalMeta(6));
+    note(MONTH_MILLIS);
+    assertThat(note(2).lastBackupMillis()).contains(MONTH_MILLIS);
+  }
+
+  @Test
+  void aBackupInTheFutureDoesNotSilenceTheAlert() {
+    note(System.currentTimeMillis() + MONTH_MILLIS);
+    SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    BackupGauges gauges = new BackupGauges(metrics, notes);
+    join(gauges.refresh(Set.of(Registry.META)));
+    assertThat(metrics.get("flotilla.backup.last.timestamp").gauge().value()).isZero();
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.flotilla.cluster.backup;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The section of {@code meta} about backups. Commands are of the same type, and are merged into the state. So a late or
@@ -18,8 +18,14 @@ public record BackupNotes(Optional<Long> lastBackupMillis, boolean isRestored) {
   static final RecordCodec<BackupNotes> CODEC = RecordCodec.of(BackupNotes.class);
   static final BackupNotes NONE = new BackupNotes(Optional.empty(), false);
 
-  BackupNotes with(BackupNotes news) {
-    return new BackupNotes(Stream.concat(lastBackupMillis.stream(), news.lastBackupMillis.stream()).max(Long::compare),
-        isRestored || news.isRestored);
+  /** The notes without a backup from a clock that was far ahead. */
+  public BackupNotes asOf(Instant now) {
+    return new BackupNotes(lastBackupMillis.filter(millis -> !BackupTimes.isFarAhead(millis, now)), isRestored);
+  }
+
+  BackupNotes with(BackupNotes news, int level) {
+    Optional<Long> newer = news.lastBackupMillis
+        .filter(millis -> lastBackupMillis.isEmpty() || BackupTimes.replaces(millis, lastBackupMillis.get(), level));
+    return new BackupNotes(newer.or(() -> lastBackupMillis), isRestored || news.isRestored);
   }
 }

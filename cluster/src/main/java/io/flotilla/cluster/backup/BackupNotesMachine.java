@@ -17,7 +17,7 @@ public final class BackupNotesMachine extends RecordStateMachine<BackupNotes, Ba
 
   @Override
   protected RecordStateMachine.Outcome<BackupNotes, BackupNotes> apply(BackupNotes current, BackupNotes news) {
-    BackupNotes next = current.with(news);
+    BackupNotes next = current.with(news, level());
     return new RecordStateMachine.Outcome<>(next, next);
   }
 

@@ -3,11 +3,12 @@ package io.flotilla.cluster.backup;
 import io.flotilla.cluster.access.S3KeyPart;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import java.time.Instant;
 import java.util.List;
 
 /**
- * The newest backup that has left out some parts. Commands are of the same type, and the later time wins. So a late or
- * repeated one does no harm.
+ * The newest backup that has left out some parts. Commands are of the same type, and {@link BackupTimes} decides which one stays. So a
+ * late or repeated one does no harm.
  */
 @Since(PartialBackup.LEVEL)
 public record PartialBackup(long timeMillis, List<String> lacks) {
@@ -32,7 +33,12 @@ public record PartialBackup(long timeMillis, List<String> lacks) {
     return timeMillis >= notes.lastBackupMillis().orElse(0L);
   }
 
-  PartialBackup with(PartialBackup news) {
-    return news.timeMillis > timeMillis ? news : this;
+  /** None, if this one comes from a clock that was far ahead. */
+  public PartialBackup asOf(Instant now) {
+    return BackupTimes.isFarAhead(timeMillis, now) ? NONE : this;
+  }
+
+  PartialBackup with(PartialBackup news, int level) {
+    return BackupTimes.replaces(news.timeMillis, timeMillis, level) ? news : this;
   }
 }

@@ -16,7 +16,7 @@ public final class PartialBackupMachine extends RecordStateMachine<PartialBackup
 
   @Override
   protected RecordStateMachine.Outcome<PartialBackup, PartialBackup> apply(PartialBackup current, PartialBackup news) {
-    PartialBackup newest = current.with(news);
+    PartialBackup newest = current.with(news, level());
     return new RecordStateMachine.Outcome<>(newest, newest);
   }
 

@@ -8,6 +8,8 @@ import io.flotilla.backup.PartRecord;
 import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.cluster.backup.BackupNotes;
 import io.flotilla.cluster.backup.BackupNotesClient;
+import io.flotilla.cluster.backup.BackupTimes;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.ClientAdmission;
@@ -22,7 +24,6 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.move.ShardAdmin;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,6 @@ public final class PartRoutes {
   private static final long MAX_BODY_BYTES = 4L << 20;
   private static final int MAX_LACKS = 1_024;
 
-  /** A time from a clock that is far ahead would silence the alert. */
-  private static final Duration MAX_LEAD = Duration.ofHours(1);
 
   private record PartJson(String name, boolean hasData) {}
 
@@ -83,7 +82,7 @@ public final class PartRoutes {
   private CompletionStage<Response> noteBackup(Call call) {
     return bodies.readObject(call, List.of("lastBackup", "lacks"), body -> {
       Instant time = RestoreRoutes.timeOf(body, "lastBackup");
-      if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.now().plus(MAX_LEAD))) {
+      if (time.isBefore(Instant.EPOCH) || BackupTimes.isFarAhead(time, Instant.now())) {
         throw body.refused("lastBackup", "must lie between 1970 and the node's time");
       }
       List<String> lacks = body.strings("lacks", false);
@@ -103,9 +102,13 @@ public final class PartRoutes {
   }
 
   private CompletionStage<Response> stateOf(BackupNotes known) {
-    return notes.readPartial().thenApply(partial -> Answers.json(new StateJson(!admission.isOpen(), known.isRestored(),
-        known.lastBackupMillis().map(PartRoutes::timeOf),
-        partial.isLast(known) ? Optional.of(new PartialJson(timeOf(partial.timeMillis()), partial.lacks())) : Optional.empty())));
+    Instant now = Instant.now();
+    return notes.readPartial().thenApply(partial -> Answers.json(jsonOf(known.asOf(now), partial.asOf(now))));
+  }
+
+  private StateJson jsonOf(BackupNotes known, PartialBackup partial) {
+    return new StateJson(!admission.isOpen(), known.isRestored(), known.lastBackupMillis().map(PartRoutes::timeOf),
+        partial.isLast(known) ? Optional.of(new PartialJson(timeOf(partial.timeMillis()), partial.lacks())) : Optional.empty());
   }
 
   private static String timeOf(long millis) {

@@ -133,8 +133,9 @@ final class MachineBackup {
         later, first);
   }
 
-  /** A complete backup, a partial one, and the late note of an earlier partial one. */
+  /** A backup from a clock that is a month ahead, a complete one, a partial one, and the late note of an earlier partial one. */
   private void noteBackups() {
+    untilDone(() -> backups.get("n2").notes().noteBackup(Instant.EPOCH.plus(Duration.ofDays(30)), List.of("s3-keys")));
     untilDone(() -> backups.get("n1").notes().noteBackup(Instant.ofEpochMilli(1), List.of()));
     untilDone(() -> backups.get("n2").notes().noteBackup(Instant.ofEpochMilli(3), List.of("files")));
     untilDone(() -> backups.get("n3").notes().noteBackup(Instant.ofEpochMilli(2), List.of("tree")));
