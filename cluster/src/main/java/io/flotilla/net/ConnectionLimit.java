@@ -92,6 +92,10 @@ public final class ConnectionLimit {
     this.isFavoured = isFavoured;
   }
 
+  public String setting() {
+    return setting;
+  }
+
   /** Counts a new connection. Above the limit, calls {@code close} of this connection or another one. It must not block. */
   public synchronized Place admit(InetSocketAddress peer, Runnable close) {
     Place place = new Place(peer, close);

@@ -14,6 +14,18 @@ public record Refusal(ClientPort port, Kind kind, ClientAddress address, String 
     this(port, kind, address, user, reason, "");
   }
 
+  /** The part of a refusal that is known where a request fails. The port adds the client. */
+  public record Cause(Kind kind, String reason, String setting) {
+    public Refusal of(ClientPort port, ClientAddress address, String user) {
+      return new Refusal(port, kind, address, user, reason, setting);
+    }
+
+    /** The same, with the request's operation before the reason. */
+    public Cause in(String operation) {
+      return new Cause(kind, operation + ": " + reason, setting);
+    }
+  }
+
   /** Each kind has its own rate limit, so a flood of one kind does not hide the others. */
   public enum Kind {
     /** A password, token, signature or certificate is missing or wrong. */

@@ -23,6 +23,12 @@ class RefusalLogTest {
   }
 
   @Test
+  void aTokenInThePlaceOfAUserIsHidden() {
+    refuse(Kind.CREDENTIALS, 1, "0123456789abcdef".repeat(4));
+    assertThat(lines).singleElement().asString().contains(" user=\"...\" ");
+  }
+
+  @Test
   void aClientThatRetriesGetsOneLinePerMinuteAndHidesNoOther() {
     for (int port = 0; port < 1000; port++) {
       refuse(Kind.CREDENTIALS, port, "shop");

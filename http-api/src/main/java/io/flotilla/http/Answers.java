@@ -24,7 +24,7 @@ public final class Answers {
     }
     kind.challenge().ifPresent(challenge -> headers.add(new Response.Header("WWW-Authenticate", challenge)));
     byte[] body = Json.write(new ProblemJson(kind.type, kind.title, kind.status, problem.detail(), problem.outcome().text, problem.members()));
-    return new Response(kind.status, headers, Content.of("application/problem+json", body), false);
+    return new Response(kind.status, headers, Content.of("application/problem+json", body), false, problem.refusal());
   }
 
   /** A user's value. Without the header, a browser could run a stored page or script with the user's rights. */

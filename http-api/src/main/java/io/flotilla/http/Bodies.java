@@ -31,13 +31,20 @@ public final class Bodies {
    * @param what names the body in error messages
    */
   public <T> CompletionStage<T> read(Request request, String what, long maxBytes, Function<byte[], CompletionStage<T>> use) {
+    return read(request, new BodyLimit(what, maxBytes, ""), use);
+  }
+
+  /** The same with a limit that a setting decides. */
+  public <T> CompletionStage<T> read(Request request, BodyLimit limit, Function<byte[], CompletionStage<T>> use) {
     long declaredBytes = request.body().declaredBytes().orElse(0);
-    checkSize(what, declaredBytes, maxBytes);
+    if (declaredBytes > limit.maxBytes()) {
+      throw limit.refused("%d bytes, but at most %d are allowed".formatted(declaredBytes, limit.maxBytes()));
+    }
     Share share = request.memory().newShareOfBody();
-    BodyCollector collector = new BodyCollector(what, declaredBytes, maxBytes, share);
+    BodyCollector collector = new BodyCollector(limit, declaredBytes, share);
     return request.body().read(collector::append)
         .exceptionally(failure -> {
-          throw refusalOf(what, maxBytes, failure);
+          throw refusalOf(limit, failure);
         })
         .thenCompose(_ -> pass(collector.finish(), use))
         .whenComplete((_, _) -> share.close());
@@ -47,14 +54,14 @@ public final class Bodies {
     return body.length <= SMALL_BYTES ? use.apply(body) : CompletableFuture.completedFuture(body).thenComposeAsync(use, forLarge);
   }
 
-  private RefusedException refusalOf(String what, long maxBytes, Throwable failure) {
+  private RefusedException refusalOf(BodyLimit limit, Throwable failure) {
     return switch (failure) {
       case RefusedException refused -> refused;
       case TimeoutException _ -> Problem.of(Problem.Kind.REQUEST_TIMEOUT, "%s: must arrive completely within %d ms"
-          .formatted(what, settings.bodyTimeout().toMillis())).refused();
-      case RequestBody.ChunkTooLargeException _ -> Problem.of(Problem.Kind.TOO_LARGE,
-          "%s: a chunk is larger than the %d bytes that are allowed".formatted(what, maxBytes)).refused();
-      default -> Problem.badRequest("%s: could not be received completely (%s)".formatted(what, failure.getMessage())).refused();
+          .formatted(limit.what(), settings.bodyTimeout().toMillis())).dueToLimit("flotilla.http.body-timeout").refused();
+      case RequestBody.ChunkTooLargeException _ ->
+          limit.refused("a chunk is larger than the %d bytes that are allowed".formatted(limit.maxBytes()));
+      default -> Problem.badRequest("%s: could not be received completely (%s)".formatted(limit.what(), failure.getMessage())).refused();
     };
   }
 
@@ -79,11 +86,5 @@ public final class Bodies {
     call.query();
     return call.request().body().declaredBytes().equals(OptionalLong.of(0)) ? use.apply(Optional.empty())
         : readObject(call, List.of(name), body -> use.apply(body.optionalString(name)));
-  }
-
-  private static void checkSize(String what, long bytes, long maxBytes) {
-    if (bytes > maxBytes) {
-      throw Problem.of(Problem.Kind.TOO_LARGE, "%s: %d bytes, but at most %d are allowed".formatted(what, bytes, maxBytes)).refused();
-    }
   }
 }

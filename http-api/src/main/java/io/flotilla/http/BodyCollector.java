@@ -6,8 +6,7 @@ import java.util.Arrays;
 
 /** Collects one body within its limit and its share of the memory. Only the connection's thread uses it. */
 final class BodyCollector {
-  private final String what;
-  private final long maxBytes;
+  private final BodyLimit limit;
   /** The most that the body can have. */
   private final long finalBytes;
   private final Share share;
@@ -17,15 +16,13 @@ final class BodyCollector {
    * Creates a collector for one body. Throws a {@link RefusedException} if the budget has no room now, so that the client
    * does not send the body in vain.
    *
-   * @param what names the body in error messages
    * @param declaredBytes its length, or 0 if that is unknown
    * @param share an empty one, which grows as the bytes arrive
    */
-  BodyCollector(String what, long declaredBytes, long maxBytes, Share share) {
-    this.what = what;
-    this.maxBytes = maxBytes;
+  BodyCollector(BodyLimit limit, long declaredBytes, Share share) {
+    this.limit = limit;
     this.share = share;
-    finalBytes = declaredBytes == 0 ? maxBytes : declaredBytes;
+    finalBytes = declaredBytes == 0 ? limit.maxBytes() : declaredBytes;
     if (declaredBytes > CallMemory.SMALL_BYTES) {
       CallMemory.throwUnless(share.tryGrow(declaredBytes), declaredBytes);
       share.shrink(declaredBytes);
@@ -35,9 +32,8 @@ final class BodyCollector {
   /** Throws a {@link RefusedException} if the body is too large, or the budget is exhausted. */
   void append(ByteBuffer bytes) {
     long receivedBytes = (long) collected.position() + bytes.remaining();
-    if (receivedBytes > maxBytes) {
-      throw Problem.of(Problem.Kind.TOO_LARGE, "%s: already %d bytes, but at most %d are allowed"
-          .formatted(what, receivedBytes, maxBytes)).refused();
+    if (receivedBytes > limit.maxBytes()) {
+      throw limit.refused("already %d bytes, but at most %d are allowed".formatted(receivedBytes, limit.maxBytes()));
     }
     if (receivedBytes > collected.capacity()) {
       growTo(receivedBytes);

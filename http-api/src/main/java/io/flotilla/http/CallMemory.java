@@ -42,7 +42,8 @@ public final class CallMemory {
   static void throwUnless(boolean hasRoom, long bytes) {
     if (!hasRoom) {
       throw Problem.unavailable(("overloaded: other requests and responses hold too much of "
-          + "flotilla.http.max-request-bytes-in-flight, so there is no room for %d bytes").formatted(bytes), 1).refused();
+          + "flotilla.http.max-request-bytes-in-flight, so there is no room for %d bytes").formatted(bytes), 1)
+          .dueToLimit("flotilla.http.max-request-bytes-in-flight").refused();
     }
   }
 }

@@ -40,6 +40,9 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
+  public static final String MAX_VALUE_SIZE = "flotilla.kv.max-value-size";
+  static final String MAX_BATCH_SIZE = "flotilla.http.max-batch-size";
+
   private static final String ADVERTISED_URL = "flotilla.http.advertised-url";
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
@@ -55,8 +58,8 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
    */
   public static HttpSettings from(Config root, ProcessLimits limits, ConnectionPool pool) {
     SettingsReader reader = SettingsReader.of(root);
-    long maxValueBytes = reader.size("flotilla.kv.max-value-size", MIN_VALUE_LIMIT_BYTES, MAX_BODY_BYTES);
-    long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
+    long maxValueBytes = reader.size(MAX_VALUE_SIZE, MIN_VALUE_LIMIT_BYTES, MAX_BODY_BYTES);
+    long maxBatchBytes = reader.size(MAX_BATCH_SIZE, 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
     return new HttpSettings(

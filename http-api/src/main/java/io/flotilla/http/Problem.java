@@ -1,5 +1,7 @@
 package io.flotilla.http;
 
+import io.flotilla.text.KnownTexts;
+import io.flotilla.traffic.Refusal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +16,10 @@ import java.util.OptionalLong;
  * @param members further members of the JSON object, in order
  * @param retryAfterSeconds the {@code Retry-After} header
  * @param allow the {@code Allow} header; empty: none
+ * @param refusal what the node's log says. Empty unless the problem is a {@link Refusal}
  */
 public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> members, OptionalLong retryAfterSeconds,
-    String allow) {
+    String allow, Optional<Refusal.Cause> refusal) {
 
   private static final int MAX_DETAIL_LENGTH = 1024;
 
@@ -61,6 +64,18 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
       this.type = shown.type;
     }
 
+    /** Empty if this status alone does not make a problem a refusal. */
+    private Optional<Refusal.Kind> refusal() {
+      return Optional.ofNullable(switch (this) {
+        case UNAUTHORIZED, INVALID_TOKEN, TOO_MANY_FAILURES -> Refusal.Kind.CREDENTIALS;
+        case FORBIDDEN -> Refusal.Kind.PERMISSION;
+        case QUOTA_EXCEEDED, REQUEST_TIMEOUT, TOO_LARGE, URI_TOO_LONG, HEADERS_TOO_LARGE -> Refusal.Kind.LIMIT;
+        case METHOD_NOT_ALLOWED, UNSUPPORTED_MEDIA_TYPE, HTTP_VERSION_NOT_SUPPORTED -> Refusal.Kind.UNSUPPORTED;
+        case BAD_REQUEST, NOT_FOUND, CONFLICT, GONE, PRECONDITION_FAILED, UNPROCESSABLE, INTERNAL_ERROR, UNAVAILABLE,
+            OUTCOME_UNKNOWN -> null;
+      });
+    }
+
     /** The header {@code WWW-Authenticate} of RFC 6750 §3. */
     Optional<String> challenge() {
       String realm = "Bearer realm=\"flotilla\"";
@@ -89,6 +104,15 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
     members = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(members));
   }
 
+  private Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> members, OptionalLong retryAfterSeconds, String allow) {
+    this(kind, detail, outcome, members, retryAfterSeconds, allow, refusalOf(kind, detail));
+  }
+
+  private static Optional<Refusal.Cause> refusalOf(Kind kind, String detail) {
+    boolean needsLevel = kind == Kind.CONFLICT && KnownTexts.asksForUpgrade(detail);
+    return (needsLevel ? Optional.of(Refusal.Kind.UNSUPPORTED) : kind.refusal()).map(as -> new Refusal.Cause(as, detail, ""));
+  }
+
   /** A problem of a request that was not applied. */
   public static Problem of(Kind kind, String detail) {
     return new Problem(kind, detail, Outcome.NOT_APPLIED, Map.of(), OptionalLong.empty(), "");
@@ -106,6 +130,11 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
   /** The request was not applied. A later retry may succeed. */
   public static Problem unavailable(String detail, long retryAfterSeconds) {
     return new Problem(Kind.UNAVAILABLE, detail, Outcome.NOT_APPLIED, Map.of(), OptionalLong.of(retryAfterSeconds), "");
+  }
+
+  /** A limit of the load is reached. {@code setting} is empty if none decides. */
+  public static Problem overloaded(String reason, String setting) {
+    return unavailable("overloaded: " + reason, 1).dueToLimit(setting);
   }
 
   /** The request may have been applied, or may still be applied later. */
@@ -129,7 +158,16 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
   }
 
   public Problem with(Map<String, Object> moreMembers) {
-    return new Problem(kind, detail, outcome, moreMembers, retryAfterSeconds, allow);
+    return new Problem(kind, detail, outcome, moreMembers, retryAfterSeconds, allow, refusal);
+  }
+
+  /** The same problem for the client. The log shows it as this kind of refusal, with the setting unless that is empty. */
+  public Problem dueTo(Refusal.Kind cause, String setting) {
+    return new Problem(kind, detail, outcome, members, retryAfterSeconds, allow, Optional.of(new Refusal.Cause(cause, detail, setting)));
+  }
+
+  public Problem dueToLimit(String setting) {
+    return dueTo(Refusal.Kind.LIMIT, setting);
   }
 
   /** An exception with this problem. */

@@ -12,19 +12,22 @@ public final class ProblemParsingErrorHandler {
   }
 
   public RefusedException targetTooLong() {
-    return Problem.of(Problem.Kind.URI_TOO_LONG, "request target: must be at most %d bytes".formatted(limits.maxTargetBytes())).refused();
+    return Problem.of(Problem.Kind.URI_TOO_LONG, "request target: must be at most %d bytes".formatted(limits.maxTargetBytes()))
+        .dueToLimit("flotilla.http.max-target-size").refused();
   }
 
   public RefusedException headerTooLarge() {
     return Problem.of(Problem.Kind.HEADERS_TOO_LARGE, "header: its name must be at most %d bytes, and its value at most %d"
-        .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes())).refused();
+        .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes()))
+        .dueToLimit("flotilla.http.max-header-value-size").refused();
   }
 
   /** For a head that the decoder has refused. */
   public RefusedException refusalOf(Throwable malformation) {
     return switch (malformation) {
       case TooLongHttpHeaderException _ -> headerTooLarge();
-      case RequestDecoder.TooManyHeadersException _ -> Problem.badRequest("headers: must be at most " + limits.maxHeaders()).refused();
+      case RequestDecoder.TooManyHeadersException _ -> Problem.badRequest("headers: must be at most " + limits.maxHeaders())
+          .dueToLimit("flotilla.http.max-headers").refused();
       default -> Problem.badRequest("headers: malformed (%s)".formatted(reasonOf(malformation))).refused();
     };
   }

@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
@@ -68,8 +69,17 @@ public final class RequestReport {
     send(Kind.TIMED, operation, partKey, requestBytes, responseBytes, status);
   }
 
+  /** For the response to the request, or to one of its operations. Any thread may call this. */
+  public void maybeReportRefusal(Response response) {
+    if (response.refusal().isPresent()) {
+      Refusal.Cause cause = response.refusal().get();
+      listener.onRefused(call.map(routed -> cause.in(routed.route().toString())).orElse(cause).of(ClientPort.REST, address, user));
+    }
+  }
+
   /** Reports the request, and returns the response to send. That reports the bytes of a stream as they flow. */
   public Response onAnswered(long requestBytes, Response response, boolean sendsContent) {
+    maybeReportRefusal(response);
     if (hasParts) {
       return response;
     }

@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.traffic.Refusal;
 import java.util.List;
 import java.util.Optional;
 
@@ -7,14 +8,15 @@ import java.util.Optional;
  * The answer to a request. The server adds the date, and the headers that describe the content and the connection.
  *
  * @param isPartlyForbidden access control has refused a part of the request. Only the audit log shows this
+ * @param refusal what the node's log says, if the request was refused
  */
-public record Response(int status, List<Header> headers, Content content, boolean isPartlyForbidden) {
+public record Response(int status, List<Header> headers, Content content, boolean isPartlyForbidden, Optional<Refusal.Cause> refusal) {
   /** One line of the head. */
   public record Header(String name, String value) {}
 
   /** A successful response. */
   public static Response of(Content content) {
-    return new Response(200, List.of(), content, false);
+    return new Response(200, List.of(), content, false, Optional.empty());
   }
 
   public static Response of(String contentType, byte[] bytes) {
@@ -22,21 +24,21 @@ public record Response(int status, List<Header> headers, Content content, boolea
   }
 
   public Response withStatus(int other) {
-    return new Response(other, headers, content, isPartlyForbidden);
+    return new Response(other, headers, content, isPartlyForbidden, refusal);
   }
 
   public Response withHeader(String name, String value) {
     Header[] more = headers.toArray(new Header[headers.size() + 1]);
     more[headers.size()] = new Header(name, value);
-    return new Response(status, List.of(more), content, isPartlyForbidden);
+    return new Response(status, List.of(more), content, isPartlyForbidden, refusal);
   }
 
   public Response withContent(Content other) {
-    return new Response(status, headers, other, isPartlyForbidden);
+    return new Response(status, headers, other, isPartlyForbidden, refusal);
   }
 
   public Response asPartlyForbidden() {
-    return new Response(status, headers, content, true);
+    return new Response(status, headers, content, true, refusal);
   }
 
   public boolean isSuccess() {

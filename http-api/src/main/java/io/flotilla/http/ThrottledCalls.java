@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** Lets the reads and writes of data wait for their user's turn. Thread-safe. */
 public final class ThrottledCalls {
   private static final Problem REFUSED =
-      Problem.unavailable("overloaded: this user has too many requests in progress, and is throttled", 1);
+      Problem.overloaded("this user has too many requests in progress, and is throttled", "flotilla.admission.enabled");
   private static final Problem LATE_WRITE = Problem.outcomeUnknown("the request was throttled, and has then timed out");
   /** A shorter wait is not worth a timer. */
   private static final long NOTABLE_WAIT_NANOS = Duration.ofMillis(100).toNanos();
@@ -30,6 +30,11 @@ public final class ThrottledCalls {
     this.throttle = throttle;
     this.timeout = timeout;
     this.workers = workers;
+  }
+
+  /** The time limit of a request. */
+  public Duration timeout() {
+    return timeout;
   }
 
   public Route.Handler reading(Route.Handler handler) {

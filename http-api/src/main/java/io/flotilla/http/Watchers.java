@@ -35,7 +35,7 @@ public final class Watchers {
   }
 
   private RefusedException overloaded() {
-    return Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(count()), 1).refused();
+    return Problem.overloaded("the limit of %d watchers is reached".formatted(count()), ConnectionBudget.MAX_WATCHERS).refused();
   }
 
   /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */

@@ -19,6 +19,8 @@ public final class KnownTexts {
   public static final String ALREADY_RESTORED = "this backup has already been restored into the cluster";
   /** Begins the file store's refusal of a command above its group's level. */
   public static final String CANNOT_READ = "the table cannot read the request: ";
+  /** In the refusal of a feature that needs a higher level. */
+  private static final String UPGRADE = "flotilla upgrade finish";
 
   private KnownTexts() {}
 
@@ -41,6 +43,10 @@ public final class KnownTexts {
 
   public static boolean isAlreadyRestored(String refusal) {
     return refusal.equals(ALREADY_RESTORED);
+  }
+
+  public static boolean asksForUpgrade(String refusal) {
+    return refusal.contains(UPGRADE);
   }
 
   public static boolean isAboveLevel(String refusal) {

@@ -10,6 +10,7 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -33,6 +34,6 @@ public final class ConsoleRoutes {
   private static Response answer(ConsoleFile file) {
     List<Response.Header> headers =
         ConsoleFile.HEADERS.entrySet().stream().map(header -> new Response.Header(header.getKey(), header.getValue())).toList();
-    return new Response(200, headers, Content.of(file.contentType(), file.content()), false);
+    return new Response(200, headers, Content.of(file.contentType(), file.content()), false, Optional.empty());
   }
 }

@@ -5,6 +5,7 @@ import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
+import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
 import io.flotilla.http.Request;
@@ -19,8 +20,12 @@ import io.flotilla.http.access.Origins;
 import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.net.Quota;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.RequestListener;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +52,7 @@ final class Api {
   private final Supplier<ClusterIdentity> identity;
   private final ClientAdmission admission;
   private final RequestListener requests;
+  private final Duration requestTimeout;
 
   Api(HttpServer.Setup setup, HttpMetrics metrics) {
     this.routes = new RouteTable(setup.routes());
@@ -58,6 +64,11 @@ final class Api {
     this.identity = setup.identity();
     this.admission = setup.admission();
     this.requests = setup.requests();
+    this.requestTimeout = setup.http().throttled().timeout();
+  }
+
+  RefusedConnections refusedConnections() {
+    return RefusedConnections.of(ClientPort.REST, requests, "flotilla.http.tls");
   }
 
   RequestReport newReport(ClientAddress client) {
@@ -72,7 +83,7 @@ final class Api {
     Optional<Resource> resource = routes.find(target.segments(), method);
     Optional<Problem> rewritten = PathChecksum.mismatchOf(request, target);
     Optional<Route> route = rewritten.isPresent() ? Optional.empty() : resource.map(found -> found.routes().get(method));
-    CompletionStage<Response> answer = route.map(found -> answer(new Call(found, target, request, Caller.STRANGER)))
+    CompletionStage<Response> answer = route.map(found -> answerWithUsers(new Call(found, target, request, Caller.STRANGER)))
         .orElseGet(() -> CompletableFuture.completedFuture(Answers.problem(rewritten.orElseGet(() -> noRoute(resource, method)))));
     return answer.thenApply(response -> {
       if (route.filter(Route::isLoad).isPresent()) {
@@ -87,7 +98,7 @@ final class Api {
   CompletionStage<Response> turnAway(Request request) {
     callOf(request).ifPresent(request.report()::onRouted);
     Response tooManyConnections = Answers.problem(
-        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(connections.limit()), 1));
+        Problem.overloaded("the limit of %d connections is reached".formatted(connections.limit()), ConnectionBudget.MAX_CONNECTIONS));
     Response refusal = callOf(request).map(call -> call.route().epilogue().apply(call, tooManyConnections))
         .orElse(tooManyConnections);
     return CompletableFuture.completedFuture(uncached(method(request), refusal));
@@ -122,7 +133,13 @@ final class Api {
 
   /** The thin clients up to release 1.1.0 recognise this answer by the prefix "path:", so that must stay. */
   private static Problem unknownPath() {
-    return Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY").with(Map.of("missing", "route"));
+    return Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY").with(Map.of("missing", "route"))
+        .dueTo(Refusal.Kind.UNSUPPORTED, "");
+  }
+
+  private CompletionStage<Response> answerWithUsers(Call call) {
+    boolean mustWait = call.route().required() != RequiredPermission.NOTHING && credentials.needsMissingUsers(call.request());
+    return mustWait ? credentials.awaitUsers(call.request(), requestTimeout).thenCompose(_ -> answer(call)) : answer(call);
   }
 
   private CompletionStage<Response> answer(Call anonymous) {

@@ -2,6 +2,7 @@ package io.flotilla.http.server;
 
 import io.flotilla.http.ProtocolSettings;
 import io.flotilla.port.Link;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.port.TcpServer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -33,6 +34,11 @@ record RestProtocol(RestConnection.Shared shared, int threads) implements TcpSer
       // Connections inherit it from the listener. Later would be too late for the scale of TCP's window.
       bootstrap.option(ChannelOption.SO_RCVBUF, settings.receiveBufferBytes());
     }
+  }
+
+  @Override
+  public RefusedConnections refusedConnections() {
+    return shared.api().refusedConnections();
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.flotilla.http.Route;
 import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.cache.NearCaches.Outcome;
+import io.flotilla.traffic.Refusal;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +110,8 @@ public final class CacheRoutes {
     call.caller().checkRange(PREFIX, KeyRange.prefix(prefix));
     if (http.settings().cachedPrefixes().stream().noneMatch(prefix::startsWith)) {
       throw Problem.of(Problem.Kind.FORBIDDEN,
-          "%s: '%s' must begin with one of the node's flotilla.http.cached-prefixes".formatted(PREFIX, prefix)).refused();
+          "%s: '%s' must begin with one of the node's flotilla.http.cached-prefixes".formatted(PREFIX, prefix))
+          .dueTo(Refusal.Kind.UNSUPPORTED, "flotilla.http.cached-prefixes").refused();
     }
     return new CacheHold(call.ownId("hold"), prefix);
   }

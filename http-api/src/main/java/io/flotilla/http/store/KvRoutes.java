@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
+import io.flotilla.http.BodyLimit;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
@@ -79,7 +80,7 @@ final class KvRoutes {
     Lifetime lifetime = Lifetimes.of(call.caller(), key, query);
     StoreAccess.checkLifetime(call.caller(), "lease", key, lifetime);
     var writer = writerOf(headers);
-    return bodies.read(call.request(), "value", settings.maxValueBytes(), value -> throttled.write(call, value.length, () ->
+    return bodies.read(call.request(), BodyLimit.ofValue("value", settings), value -> throttled.write(call, value.length, () ->
         precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(StoreAnswers::of)));
   }
 
@@ -95,7 +96,7 @@ final class KvRoutes {
     WriteHeaders headers = WriteHeaders.of(call);
     Precondition precondition = precondition(call, call.query("version"));
     var writer = writerOf(headers);
-    return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix -> throttled.write(call, suffix.length, () ->
+    return bodies.read(call.request(), BodyLimit.ofValue("suffix", settings), suffix -> throttled.write(call, suffix.length, () ->
         precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(StoreAnswers::ofAppend)));
   }
 
@@ -165,7 +166,7 @@ final class KvRoutes {
     WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional();
     var writer = writerOf(headers);
-    return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
+    return bodies.read(call.request(), BodyLimit.ofBatch(settings), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
       call.request().report().onKey(firstKeyOf(batch));
       Demand.Kind kind = batch.onlyReads() ? Demand.Kind.READ : Demand.Kind.ofWrite(body.length);

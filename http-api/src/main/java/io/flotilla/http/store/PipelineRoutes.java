@@ -1,5 +1,6 @@
 package io.flotilla.http.store;
 
+import io.flotilla.http.BodyLimit;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.LineAnswer;
@@ -41,7 +42,7 @@ final class PipelineRoutes {
     headers.checkUnconditional("not allowed for a pipeline; put a condition into each line instead");
     headers.checkUnstamped("not allowed for a pipeline; put session and sequence into each line instead");
     CompletableFuture<Response> response = new CompletableFuture<>();
-    var _ = http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
+    var _ = http.bodies().read(call.request(), BodyLimit.ofBatch(http.settings()), body -> {
       List<PipelineParser.Line> lines = PipelineParser.parse(body, http.settings().maxValueBytes(), call.caller());
       boolean hasForbidden = lines.stream().anyMatch(PipelineRoutes::isForbidden);
       call.request().report().splitIntoParts();

@@ -128,6 +128,7 @@ final class PipelineRun {
 
   private void answerWith(int index, Line line, Response single) {
     answer.add(PipelineLines.of(index, single));
+    report.maybeReportRefusal(single);
     onAnswered(line, single.status(), single.bytes().length);
   }
 

@@ -8,6 +8,7 @@ import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Content;
 import io.flotilla.http.Durations;
+import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Json;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
@@ -42,13 +43,13 @@ final class StoreAnswers {
       case KvReply.ConditionFailed failed -> problem(conditionFailed(failed));
       case KvReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
       case KvReply.TooLarge(var sizeBytes, var maxBytes) -> problem(Problem.of(Kind.TOO_LARGE,
-          "value: %d bytes, but at most %d are allowed".formatted(sizeBytes, maxBytes)));
+          "value: %d bytes, but at most %d are allowed".formatted(sizeBytes, maxBytes)).dueToLimit(HttpSettings.MAX_VALUE_SIZE));
       case KvReply.Failed _ -> problem(Problem.of(Kind.INTERNAL_ERROR,
           "the store failed on this request and did not apply it; the logs of the key's nodes state the cause"));
       case KvReply.SequenceSuperseded(var latest) -> problem(Problem.superseded(
           "header Flotilla-Sequence: must be at least %d, the session's latest number".formatted(latest))
           .with(Map.of("latestSequence", latest)));
-      case KvReply.Unavailable(var reason, var retryAfter) -> problem(Problem.unavailable(because(reason), seconds(retryAfter)));
+      case KvReply.Unavailable(var reason, var retryAfter) -> problem(unavailable(reason, retryAfter));
       case KvReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
           "the outcome is not known, after a timeout, or because a key is locked (see /v1/transactions) or a group is full; "
               + "it is safe to retry only if the request had Flotilla-Session and Flotilla-Sequence, and with the same values"));
@@ -201,6 +202,16 @@ final class StoreAnswers {
     return Problem.of(Kind.PRECONDITION_FAILED, failed.version() == 0 ? "the condition does not hold: the key does not exist"
         : "the condition does not hold: the key has version %d, revision %d".formatted(failed.version(), failed.revision()))
         .with(members);
+  }
+
+  private static Problem unavailable(KvReply.Reason reason, Duration retryAfter) {
+    Problem problem = Problem.unavailable(because(reason), seconds(retryAfter));
+    return switch (reason) {
+      case OVERLOADED -> problem.dueToLimit("flotilla.raft.max-in-flight-size");
+      case STORE_FULL -> problem.dueToLimit("flotilla.raft.max-state-size");
+      case DISKS_FULL -> problem.dueToLimit("flotilla.persistence.disk-reserve");
+      case NO_LEADER, LOCKED, TIMED_OUT -> problem;
+    };
   }
 
   private static String because(KvReply.Reason reason) {

@@ -24,7 +24,7 @@ public final class Link {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private Optional<Future<?>> deadline = Optional.empty();
 
-  Link(SocketChannel channel, Optional<SslHandler> tls, Optional<ConnectionLimit> limit) {
+  Link(SocketChannel channel, Optional<SslHandler> tls, Optional<ConnectionLimit> limit, RefusedConnections refused) {
     this.channel = channel;
     this.peer = channel.remoteAddress();
     this.tls = tls;
@@ -33,7 +33,10 @@ public final class Link {
       closed.complete(null);
     });
     // The limit may choose this very connection, whose protocol has no handlers yet.
-    this.place = limit.map(all -> all.admit(peer, this::closeSoon));
+    this.place = limit.map(all -> all.admit(peer, () -> {
+      refused.onFull(peer, all.setting());
+      closeSoon();
+    }));
   }
 
   public SocketChannel channel() {

@@ -12,6 +12,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketOption;
@@ -64,6 +65,11 @@ public final class TcpServer {
       return true;
     }
 
+    /** Gets the connections that exceed the limit, or whose TLS handshake fails. It is called once. */
+    default RefusedConnections refusedConnections() {
+      return RefusedConnections.UNREPORTED;
+    }
+
     /**
      * Adds the protocol's handlers to a new connection, on its thread.
      *
@@ -74,6 +80,7 @@ public final class TcpServer {
 
   private final Setup setup;
   private final Protocol protocol;
+  private final RefusedConnections refused;
   private final Channel listener;
   private final Set<Link> open = ConcurrentHashMap.newKeySet();
   private volatile boolean isClosed;
@@ -83,6 +90,7 @@ public final class TcpServer {
   public TcpServer(Setup setup, Protocol protocol) throws IOException {
     this.setup = setup;
     this.protocol = protocol;
+    this.refused = protocol.refusedConnections();
     ServerBootstrap bootstrap = new ServerBootstrap().group(setup.threads().loops()).channel(NioServerSocketChannel.class)
         .option(ChannelOption.SO_BACKLOG, setup.backlog())
         .option(ChannelOption.SO_REUSEADDR, true)
@@ -111,13 +119,22 @@ public final class TcpServer {
     }
     Optional<SslHandler> tls = setup.tls()
         .map(on -> TlsLayer.addTo(channel, on.newEngine(channel.remoteAddress()), setup.threads().handshakes()));
-    Link link = new Link(channel, tls, setup.limit());
+    Link link = new Link(channel, tls, setup.limit(), refused);
+    tls.ifPresent(handler -> reportFailure(handler.handshakeFuture(), link));
     open.add(link);
     var _ = link.closed().thenRun(() -> open.remove(link));
     var _ = protocol.serve(link).thenRun(link::releasePlace);
     if (isClosed) {
       link.closeSoon();
     }
+  }
+
+  private void reportFailure(Future<?> handshake, Link link) {
+    var _ = handshake.addListener(ended -> {
+      if (!ended.isSuccess()) {
+        refused.onHandshakeFailed(link.peer(), ended.cause());
+      }
+    });
   }
 
   /** With the real port, also if the setup has 0. */

@@ -10,6 +10,7 @@ import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.traffic.Refusal;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,8 @@ public final class Access {
   /** For a node without access control. */
   public static final Access OFF = new Access(Optional.empty());
 
-  private static final EtcdError TOO_MANY_FAILURES =
-      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "too many wrong tokens from this address; try again in a minute");
+  private static final EtcdError TOO_MANY_FAILURES = EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.CREDENTIALS,
+      "too many wrong tokens from this address; try again in a minute");
   private static final EtcdError NO_NAMES = EtcdError.ofFlotilla(Code.UNAVAILABLE, AccessService.NO_NAMES);
 
   /** The keys that a caller may use. A range must lie within one span, because a filtered list would look complete. */
@@ -88,6 +89,11 @@ public final class Access {
     return control.isPresent();
   }
 
+  /** True after a start, until the node has read the access list. */
+  boolean lacksUsers() {
+    return isOn() && control.get().names().get().isEmpty();
+  }
+
   /** Refuses a call without a valid token or certificate. */
   Rights rightsOf(Metadata metadata) {
     if (!isOn()) {
@@ -106,7 +112,10 @@ public final class Access {
     String name = metadata.token().isPresent()
         ? nameOf(metadata.token().get(), list).orElseThrow(EtcdError.INVALID_TOKEN::exception)
         : metadata.certificateName().orElseThrow(EtcdError.USER_EMPTY::exception);
-    EtcdError.PERMISSION_DENIED.unless(list.names().containsKey(name));
+    if (!list.names().containsKey(name)) {
+      String reason = "the certificate's common name '%s' is not a user".formatted(name);
+      throw EtcdError.PERMISSION_DENIED.dueTo(Refusal.Kind.CREDENTIALS, reason, "").exception();
+    }
     return name;
   }
 

@@ -16,6 +16,9 @@ import java.util.function.ToLongFunction;
 
 /** Lets the calls of the service KV wait for their user's turn. Leases, locks, watchers and maintenance never wait. */
 record CallThrottle(Throttle throttle, Duration timeout, Self self) {
+  private static final EtcdError THROTTLED =
+      EtcdError.overloaded("this user has too many requests in progress, and is throttled", "flotilla.admission.enabled");
+
   /** The waits of one call. A range waits for each of its pages. */
   static final class Turns {
     /** False for the reads that follow a write. Their refusal would claim that the write was not applied. */
@@ -53,7 +56,7 @@ record CallThrottle(Throttle throttle, Duration timeout, Self self) {
   private <T> CompletionStage<T> run(Call call, Kind kind, long bytes, Supplier<CompletionStage<T>> work, BiConsumer<Ticket, T> measure) {
     Ticket ticket = throttle.enter(new Demand(call.tenant, kind, bytes, timeout, () -> !call.isEnded()));
     return turnOf(call, ticket).thenCompose(isAdmitted -> {
-      EtcdError.TOO_MANY_REQUESTS.unless(isAdmitted);
+      THROTTLED.unless(isAdmitted);
       return work.get();
     }).whenComplete((result, failure) -> {
       call.turns.deadlineNanos = OptionalLong.empty();

@@ -38,8 +38,7 @@ import java.util.concurrent.CompletionStage;
 /** The services Cluster, Maintenance, Auth and Health. As in etcd, most of their calls are answered even without a majority. */
 final class ClusterCalls {
   private static final EtcdError UNKNOWN_SERVICE = new EtcdError(Code.NOT_FOUND, "unknown service");
-  private static final EtcdError CANNOT_RAISE =
-      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "a client cannot raise an alarm");
+  private static final EtcdError CANNOT_RAISE = EtcdError.unsupported("a client cannot raise an alarm");
   private static final EtcdError STILL_FULL = EtcdError.ofFlotilla(Code.FAILED_PRECONDITION,
       "the member's disk or store is still full; the alarm ends by itself once there is room");
   private static final EtcdError STILL_CORRUPT = EtcdError.ofFlotilla(Code.FAILED_PRECONDITION,

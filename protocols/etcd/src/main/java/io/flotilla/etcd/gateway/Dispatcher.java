@@ -73,6 +73,7 @@ final class Dispatcher {
   private final WatcherCount watchers;
   private final LeaderCheck leaderCheck;
   private final Retention retention;
+  private final UserWait users;
   private final Set<Call> calls = new LinkedHashSet<>();
   private final Map<Call, WatchStream> watches = new LinkedHashMap<>();
   private Optional<CompletableFuture<Void>> stopped = Optional.empty();
@@ -96,6 +97,7 @@ final class Dispatcher {
     maintenance = new MaintenanceCalls(context, spoolFolder);
     leaderCheck = new LeaderCheck(context);
     retention = new Retention(context);
+    users = new UserWait(context);
   }
 
   /** A bug in one call must not end the other calls, so the actor keeps its state. */
@@ -112,8 +114,8 @@ final class Dispatcher {
 
   private void onMessage(GatewayMessage message) {
     switch (message) {
-      case RequestReceived(var call, var request, var handled) -> onRequest(call, request, handled);
-      case RequestsEnded(var call)          -> onRequestsEnded(call);
+      case RequestReceived(var call, var request, var handled) -> users.run(call, () -> onRequest(call, request, handled));
+      case RequestsEnded(var call)          -> users.run(call, () -> onRequestsEnded(call));
       case FailCall(var call, var error)    -> call.fail(error);
       case Stop(var done)                   -> onStop(done);
       case ClientStalled(var share)         -> share.onStalled();
@@ -205,6 +207,7 @@ final class Dispatcher {
     long nowNanos = context.self.nanos();
     context.leadership.onTick(context.self);
     retention.maybeCompact(nowNanos);
+    users.resume();
     if (calls.isEmpty()) {
       return;
     }
@@ -234,6 +237,7 @@ final class Dispatcher {
 
   private void onStop(CompletableFuture<Void> done) {
     context.beginStop();
+    users.resume();
     stopped = Optional.of(done);
     failAll(call -> call.method.mayWait(), EtcdError.STOPPED);
     maybeEndStop();

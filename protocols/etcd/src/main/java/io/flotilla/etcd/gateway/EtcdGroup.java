@@ -16,6 +16,7 @@ import io.flotilla.etcd.store.Outcome;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.traffic.Refusal;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
@@ -28,11 +29,19 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
   public static final String ID = "flotilla-etcd_1";
 
   static final EtcdError CLOSED = EtcdError.ofFlotilla(Code.UNAVAILABLE, "an import or a restore is in progress");
-  private static final EtcdError TOO_MANY_KEYS = new EtcdError(Code.INVALID_ARGUMENT,
-      "flotilla: a transaction or a lease may cover at most %d keys and %d bytes; use several smaller ones, or compact if most keys are deleted"
+  private static final EtcdError TOO_MANY_KEYS = EtcdError.refusal(Code.INVALID_ARGUMENT, Refusal.Kind.LIMIT,
+      "a transaction or a lease may cover at most %d keys and %d bytes; use several smaller ones, or compact if most keys are deleted"
           .formatted(Bounds.USUAL.maxKeys(), Bounds.USUAL.maxBytes()));
-  private static final EtcdError TOO_MANY_LEASES =
-      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "there may be at most %d leases".formatted(Bounds.USUAL.maxLeases()));
+  private static final EtcdError TOO_MANY_LEASES = EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.LIMIT,
+      "there may be at most %d leases".formatted(Bounds.USUAL.maxLeases()));
+  private static final EtcdError OVERLOADED =
+      EtcdError.overloaded("the group has too many requests in progress", "flotilla.raft.max-in-flight-size");
+  private static final EtcdError STATE_FULL =
+      EtcdError.NO_SPACE.dueTo(Refusal.Kind.LIMIT, "the store has reached its size limit", "flotilla.raft.max-state-size");
+  private static final EtcdError DISKS_FULL =
+      EtcdError.NO_SPACE.dueTo(Refusal.Kind.LIMIT, "the disks of a majority are full", "flotilla.persistence.disk-reserve");
+  private static final EtcdError COMMAND_TOO_LARGE =
+      EtcdError.TOO_LARGE.dueTo(Refusal.Kind.LIMIT, "the request is too large for Raft's log", "flotilla.raft.max-command-size");
 
   /**
    * {@code addsData} is false for a command that a full group must accept. An upgrade raises the nodes before the group.
@@ -59,7 +68,7 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
     return groups.send(new GroupRequest(ID, kind, payload, limit, waitsForRoom)).thenApply(reply -> switch (reply) {
       case GroupReply.Answered(byte[] result) -> EtcdReply.CODEC.decodeTrusted(result);
       case GroupReply.NotApplied(var reason) -> throw errorOf(reason).exception();
-      case GroupReply.TooLarge _ -> throw EtcdError.TOO_LARGE.exception();
+      case GroupReply.TooLarge _ -> throw COMMAND_TOO_LARGE.exception();
       case GroupReply.Failed _ -> throw EtcdError.BUG.exception();
       case GroupReply.OutcomeUnknown _ -> throw EtcdError.TIMED_OUT.exception();
     });
@@ -78,8 +87,9 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
   private static EtcdError errorOf(GroupReply.Reason reason) {
     return switch (reason) {
       case NO_LEADER -> EtcdError.NO_LEADER;
-      case OVERLOADED -> EtcdError.TOO_MANY_REQUESTS;
-      case STATE_FULL, DISKS_FULL -> EtcdError.NO_SPACE;
+      case OVERLOADED -> OVERLOADED;
+      case STATE_FULL -> STATE_FULL;
+      case DISKS_FULL -> DISKS_FULL;
       case TIMED_OUT -> EtcdError.TIMED_OUT;
     };
   }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.traffic.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 
 /** One response on its way to the sink. From its creation, the call holds the parts that are ready. */
 final class Response {
-  private static final EtcdError TOO_LARGE =
-      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "the response would be larger than 2 GiB; ask for pages with a limit");
+  private static final EtcdError TOO_LARGE = EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.LIMIT,
+      "the response would be larger than 2 GiB; ask for pages with a limit");
 
   /** A larger answer stays in its parts. Otherwise copying it, or translating it to JSON, would hold the thread. */
   private static final long MAX_JOINED_BYTES = 2 * Pacer.PIECE_BYTES;

@@ -48,6 +48,9 @@ public interface Sink {
   /** The result completes once the bytes need no more memory, because they have been sent or dropped. */
   CompletionStage<Void> write(Piece piece);
 
+  /** The stream continues, and a response tells the client about this error. */
+  default void onWatcherRefused(EtcdError error) {}
+
   /** Ends the call. After an error, the sink drops what the client has not taken. */
   void end(Optional<EtcdError> error);
 }

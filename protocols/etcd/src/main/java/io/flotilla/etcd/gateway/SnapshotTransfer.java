@@ -13,6 +13,7 @@ import io.flotilla.etcd.store.Saved;
 import io.flotilla.etcd.wire.ClusterMessages.SnapshotResponse;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.traffic.Refusal;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
@@ -38,8 +39,8 @@ final class SnapshotTransfer {
   /** Otherwise a stalled client would keep all others from their snapshots. */
   private static final Duration PIECE_LIMIT = Duration.ofMinutes(1);
   private static final EtcdError STALLED = EtcdError.ofFlotilla(Code.UNAVAILABLE, "the client has stopped reading its snapshot");
-  private static final EtcdError DISK_FULL =
-      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "this node's disk has become too full for a snapshot; use another node");
+  private static final EtcdError DISK_FULL = EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.LIMIT,
+      "this node's disk has become too full for a snapshot; use another node");
 
   private interface DiskStep<T> {
     T run() throws IOException;
@@ -93,7 +94,8 @@ final class SnapshotTransfer {
     long neededBytes = SnapshotWriter.spoolBytes(state.usage(), state.leases());
     long roomBytes = context.node.roomBytes();
     if (neededBytes > roomBytes) {
-      throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "a snapshot needs %d MiB on this node's disk, which has room for %d MiB"
+      throw EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.LIMIT,
+          "a snapshot needs %d MiB on this node's disk, which has room for %d MiB"
           .formatted(Math.ceilDiv(neededBytes, 1 << 20), roomBytes >> 20)).exception();
     }
   }

@@ -8,6 +8,7 @@ import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.traffic.Refusal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +68,7 @@ final class SortedRange {
   static void throwUnlessWithinMemory(GatewayContext context, Call call) {
     long maxBytes = context.settings.maxAnswerBytes() / 2;
     if (call.heldBytes() > maxBytes) {
-      throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED,
+      throw EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.LIMIT,
           "sorted ranges may have at most %d bytes; set a limit, or ask for the order of the keys".formatted(maxBytes))
           .exception();
     }

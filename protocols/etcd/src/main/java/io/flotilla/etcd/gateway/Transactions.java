@@ -15,11 +15,15 @@ import io.flotilla.etcd.wire.KvMessages.RequestOp;
 import io.flotilla.etcd.wire.KvMessages.SortOrder;
 import io.flotilla.etcd.wire.KvMessages.SortTarget;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
+import io.flotilla.traffic.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the requests of the service KV, and turns them into the store's transactions. The errors come in etcd's order. */
 final class Transactions {
+  private static final EtcdError KEY_TOO_LONG =
+      EtcdError.TOO_LARGE.dueTo(Refusal.Kind.LIMIT, "a key must have at most %d bytes".formatted(Bounds.MAX_KEY_BYTES), "");
+
   private static final EtcdError UNKNOWN_COMPARE = EtcdError.invalid("a compare has an unknown result or target");
 
   private Transactions() {}
@@ -49,7 +53,7 @@ final class Transactions {
   /** Refuses a key that cannot be stored. */
   static void requireKey(byte[] key) {
     EtcdError.EMPTY_KEY.unless(key.length > 0);
-    EtcdError.TOO_LARGE.unless(key.length <= Bounds.MAX_KEY_BYTES);
+    KEY_TOO_LONG.unless(key.length <= Bounds.MAX_KEY_BYTES);
   }
 
   private static KeySpan spanOf(byte[] key, byte[] rangeEnd) {

@@ -67,7 +67,7 @@ final class WatchStream {
     this.context = context;
     this.feed = context.feed;
     this.call = call;
-    this.count = count.newStream(call.tenant, () -> endWith(watchers.lastEntry().getValue(), EtcdError.TOO_MANY_REQUESTS));
+    this.count = count.newStream(call.tenant, () -> endWith(watchers.lastEntry().getValue(), WatcherCount.TOO_MANY));
     idleNanos = context.self.nanos();
     call.onEnd(_ -> {
       List.copyOf(watchers.values()).forEach(this::remove);
@@ -100,7 +100,9 @@ final class WatchStream {
       DUPLICATE_ID.unless(request.watchId() == 0 || !isInUse(request.watchId()));
       count.add(keys);
     } catch (EtcdException refused) {
-      send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(context.access.onFailed(call, refused.error()))));
+      EtcdError error = context.access.onFailed(call, refused.error());
+      call.sink.onWatcherRefused(error);
+      send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(error)));
       return;
     }
     long start = request.startRevision() == 0 ? now.revision() + 1 : request.startRevision();
@@ -222,6 +224,7 @@ final class WatchStream {
 
   private void endWith(Watcher watcher, EtcdError error) {
     remove(watcher);
+    call.sink.onWatcherRefused(error);
     send(WatchResponse.ofEnd(context.header(feed.revision()), watcher.id, reasonOf(error)));
     context.self.tell(new AdvanceWatchers(this));
   }

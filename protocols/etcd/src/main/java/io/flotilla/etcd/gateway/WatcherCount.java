@@ -8,7 +8,10 @@ import io.flotilla.traffic.Tenant;
 
 /** Limits the watchers of a node, and gives each user a fair part of them. One with long keys counts several times. */
 final class WatcherCount {
+  private static final String SETTING = "flotilla.etcd.max-watchers";
   private static final int KEY_BYTES_OF_ONE = 256;
+
+  static final EtcdError TOO_MANY = EtcdError.overloaded("the node has too many watchers", SETTING);
 
   /** The watchers of one call. */
   final class OfStream {
@@ -23,7 +26,7 @@ final class WatcherCount {
 
     void add(KeySpan keys) {
       while (!quota.tryHold(weight + weightOf(keys))) {
-        EtcdError.TOO_MANY_REQUESTS.unless(holdings.maybeDisplaceFor(tenant, weightOf(keys)));
+        TOO_MANY.unless(holdings.maybeDisplaceFor(tenant, weightOf(keys)));
       }
       change(keys, 1);
     }
@@ -43,7 +46,7 @@ final class WatcherCount {
   }
 
   private final Quota quota;
-  private final Holdings holdings = new Holdings("flotilla.etcd.max-watchers");
+  private final Holdings holdings = new Holdings(SETTING);
   private long weight;
   private volatile int count;
 

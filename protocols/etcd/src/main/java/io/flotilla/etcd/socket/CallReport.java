@@ -1,6 +1,8 @@
 package io.flotilla.etcd.socket;
 
+import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
 import io.flotilla.etcd.wire.Method;
@@ -8,6 +10,7 @@ import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
@@ -26,6 +29,9 @@ final class CallReport {
   private String operation = "unknown";
   private String key = "";
   private String user = "";
+  /** Only refusals show these two, because a stranger chooses them. */
+  private String path = "";
+  private String claimedUser = "";
   /** The bytes that are not reported yet. */
   private long requestBytes;
   private long responseBytes;
@@ -39,6 +45,10 @@ final class CallReport {
   CallReport(RequestListener listener, ClientAddress address) {
     this.listener = listener;
     this.address = address;
+  }
+
+  void onPath(String requested) {
+    path = requested;
   }
 
   void onMethod(Method method) {
@@ -60,6 +70,11 @@ final class CallReport {
     user = caller instanceof User.Named(String name) ? name : "";
   }
 
+  /** The user that the client is, or has claimed to be in a login. */
+  String user() {
+    return user.isEmpty() ? claimedUser : user;
+  }
+
   void onReceived(long bytes) {
     requestBytes += bytes;
   }
@@ -69,6 +84,9 @@ final class CallReport {
     if (!own.isEmpty()) {
       key = hasKey ? commonFolderOf(key, own) : own;
       hasKey = true;
+    }
+    if (request instanceof AuthenticateRequest login) {
+      claimedUser = login.name();
     }
     if (request instanceof CompactionRequest compaction && compaction.physical()) {
       kind = Kind.WAITING;
@@ -95,6 +113,21 @@ final class CallReport {
     } else if (isCounted) {
       send(Kind.STREAMED, key, "");
     }
+  }
+
+  void onFailed(EtcdError error) {
+    if (!hasEnded) {
+      maybeReportRefusal(error);
+    }
+    onEnded(error.code());
+  }
+
+  /** Only a missing permission names the key. Otherwise each key of a flood would count as a new refusal. */
+  void maybeReportRefusal(EtcdError error) {
+    error.refusal().ifPresent(cause -> {
+      String request = cause.kind() == Refusal.Kind.PERMISSION && !key.isEmpty() ? path + " " + key : path;
+      listener.onRefused((request.isEmpty() ? cause : cause.in(request)).of(ClientPort.ETCD, address, user()));
+    });
   }
 
   /** Only the first end counts. */

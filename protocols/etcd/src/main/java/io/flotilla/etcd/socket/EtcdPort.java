@@ -4,10 +4,12 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.etcd.gateway.Gateway;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.Link;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.ClientPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
@@ -57,6 +59,11 @@ public final class EtcdPort implements Service {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
+      }
+
+      @Override
+      public RefusedConnections refusedConnections() {
+        return RefusedConnections.of(ClientPort.ETCD, gateway.listener(), "flotilla.etcd.tls");
       }
 
       @Override

@@ -35,8 +35,7 @@ final class GrpcCall extends PortCall {
   /** A larger message is unpacked on another thread, because Raft's heartbeats share the connection's thread. */
   private static final int MAX_QUICK_UNPACKED_BYTES = 16 * 1024;
   private static final Map<String, String> SUCCESS = Map.of("grpc-status", "0");
-  private static final EtcdError UNKNOWN_ENCODING =
-      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "a compressed message must have the grpc-encoding gzip");
+  private static final EtcdError UNKNOWN_ENCODING = EtcdError.unsupported("a compressed message must have the grpc-encoding gzip");
 
   private final boolean acceptsGzip;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;

@@ -6,6 +6,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.port.Link;
 import io.flotilla.port.RequestDecoder;
+import io.flotilla.traffic.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,6 +28,8 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   private static final Duration IDLE_LIMIT = Duration.ofMinutes(2);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
   private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1);
+  private static final EtcdError BAD_HEAD =
+      EtcdError.refusal(Code.INVALID_ARGUMENT, Refusal.Kind.UNSUPPORTED, "the request is not valid HTTP, or its head is too large");
 
   private final Peer peer;
   private final Link link;
@@ -84,8 +87,8 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     current = Optional.of(outlet);
     checkLater();
     if (!isValid) {
-      requests.newReport(peer).onEnded(Code.INVALID_ARGUMENT);
-      var _ = JsonCall.refuse(outlet, EtcdError.invalid("the request is not valid HTTP, or its head is too large"));
+      requests.newReport(peer).onFailed(BAD_HEAD);
+      var _ = JsonCall.refuse(outlet, BAD_HEAD);
       return;
     }
     boolean hasNoBody = decoder.pollEmptyBody();

@@ -1,5 +1,6 @@
 package io.flotilla.etcd.socket;
 
+import io.flotilla.etcd.wire.EtcdError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,6 +14,7 @@ import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A connection of HTTP/2. Netty answers the pings, however often they come, and also while a stream's requests must
@@ -37,6 +40,10 @@ final class Http2Streams extends Http2ConnectionHandler {
    */
   private static final int MAX_RESETS_PER_SECOND = 20_000;
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+  private static final Set<Http2Error> LIMITS = Set.of(Http2Error.REFUSED_STREAM, Http2Error.ENHANCE_YOUR_CALM);
+  /** A client obeys the limit that HTTP/2 has announced. So its further calls wait inside the client, and get no error. */
+  private static final EtcdError LAST_STREAM =
+      EtcdError.overloaded("the connection has reached its limit of streams, so further calls must wait", "flotilla.etcd.max-calls");
 
   private final Peer peer;
   private final Requests requests;
@@ -113,6 +120,16 @@ final class Http2Streams extends Http2ConnectionHandler {
     sent.advanceTo(allowedBytes - encoder().flowController().windowSize(connection().connectionStream()));
   }
 
+  /** Netty enforces these limits before a call begins. */
+  @Override
+  public void onError(ChannelHandlerContext context, boolean isOutbound, Throwable failure) {
+    Http2Exception refused = Http2CodecUtil.getEmbeddedHttp2Exception(failure);
+    if (refused instanceof Http2Exception.HeaderListSizeException || (refused != null && LIMITS.contains(refused.error()))) {
+      requests.newReport(peer).maybeReportRefusal(EtcdError.overloaded("HTTP/2: " + refused.getMessage(), ""));
+    }
+    super.onError(context, isOutbound, failure);
+  }
+
   /** Netty's close tells the client to open no more streams, and waits for those that are open. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
@@ -133,6 +150,9 @@ final class Http2Streams extends Http2ConnectionHandler {
         Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), head);
         streams.put(id, outlet);
         outlet.connect(requests.open(head, outlet, true));
+        if (streams.size() >= requests.settings().maxCalls()) {
+          head.report().maybeReportRefusal(LAST_STREAM);
+        }
       }
       if (peer.isTurnedAway && !connection().goAwaySent()) { // The client may repeat the later streams at another node (RFC 9113 §8.7).
         var _ = goAway(context, Math.max(0, id - 2), Http2Error.NO_ERROR.code(), Unpooled.EMPTY_BUFFER, context.newPromise());

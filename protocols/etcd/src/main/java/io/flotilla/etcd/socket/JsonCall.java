@@ -52,7 +52,7 @@ final class JsonCall extends PortCall {
         .orElse(maxBytes);
     EtcdError.TOO_LARGE.unless(expectedBytes <= maxBytes);
     if (head.header("content-encoding").filter(encoding -> !encoding.equals("identity")).isPresent()) {
-      throw EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the body must not be compressed").exception();
+      throw EtcdError.unsupported("the body must not be compressed").exception();
     }
   }
 

@@ -8,6 +8,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.port.budget.Share;
+import io.flotilla.traffic.Refusal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,9 @@ final class PlainRequests {
   private static final PlainAnswer VERSIONS = new PlainAnswer(Code.OK, JsonCall.CONTENT_TYPE,
       "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION));
   private static final EtcdError NO_CREDENTIAL =
-      EtcdError.ofFlotilla(Code.UNAUTHENTICATED, "the request must have a valid token (Authorization: Bearer) or client certificate");
+      EtcdError.refusal(Code.UNAUTHENTICATED, Refusal.Kind.CREDENTIALS,
+          "the request must have a valid token (Authorization: Bearer) or client certificate");
+  private static final EtcdError UNREAD_ANSWERS = EtcdError.overloaded("too many answers to probes are unread", "");
 
   private final Gateway gateway;
   private final PortMetrics metrics;
@@ -60,13 +63,13 @@ final class PlainRequests {
     head.report().onPlainRequest(head.path());
     Peer peer = head.peer();
     Share place = peer.accounts.calls().newShare();
-    EtcdError.TOO_MANY_REQUESTS.unless(place.tryGrow(1));
+    Requests.TOO_MANY_CALLS.unless(place.tryGrow(1));
     var _ = completedFuture(null).thenCompose(_ -> answer.get()).whenComplete((ready, failure) -> peer.execute(() ->
         (failure == null ? send(head, outlet, ready) : refuse(head, outlet, PortCall.errorOf(failure))).thenRun(place::close)));
   }
 
   private static CompletionStage<Void> refuse(Head head, Outlet outlet, EtcdError error) {
-    head.report().onEnded(error.code());
+    head.report().onFailed(error);
     return JsonCall.refuse(outlet, error);
   }
 
@@ -74,7 +77,7 @@ final class PlainRequests {
     Peer peer = head.peer();
     Share memory = peer.accounts.probes().newShare(() -> peer.execute(outlet::abort));
     if (!memory.tryGrow(answer.body().length)) {
-      return refuse(head, outlet, EtcdError.TOO_MANY_REQUESTS);
+      return refuse(head, outlet, UNREAD_ANSWERS);
     }
     head.report().onSent(answer.body().length);
     head.report().onEnded(answer.code());

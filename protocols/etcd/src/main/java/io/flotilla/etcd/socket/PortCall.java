@@ -10,6 +10,7 @@ import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.Share;
+import io.flotilla.traffic.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,9 @@ abstract class PortCall implements Incoming, Sink {
    * memory.
    */
   private static final int MAX_UNSENT_AT_ERROR = 4 * 1024;
-  private static final EtcdError TOO_SLOW = EtcdError.ofFlotilla(Code.DEADLINE_EXCEEDED,
+  private static final EtcdError TOO_SLOW = EtcdError.refusal(Code.DEADLINE_EXCEEDED, Refusal.Kind.LIMIT,
       "a request must arrive completely within %d s".formatted(Requests.ARRIVAL_LIMIT.toSeconds()));
-  private static final EtcdError STALLED = EtcdError.ofFlotilla(Code.UNAVAILABLE,
+  private static final EtcdError STALLED = EtcdError.refusal(Code.UNAVAILABLE, Refusal.Kind.LIMIT,
       "the client has stopped sending or reading, and other clients need the memory of its request");
   /** What a client may send before it notices that nothing is read. */
   private static final int WINDOW_BYTES = 64 * 1024;
@@ -154,7 +155,7 @@ abstract class PortCall implements Incoming, Sink {
   private Share pause(long comingBytes) {
     if (paused.isEmpty()) {
       paused = Optional.of(peer.accounts.paused().newShare(this::onStalled));
-      EtcdError.TOO_MANY_REQUESTS.unless(paused.get().tryGrow(OVERHEAD_BYTES + comingBytes));
+      Requests.NO_MEMORY.unless(paused.get().tryGrow(OVERHEAD_BYTES + comingBytes));
       outlet.setReading(false);
     }
     return paused.get();
@@ -227,7 +228,7 @@ abstract class PortCall implements Incoming, Sink {
   @Override
   public final void checkArrival() {
     if (takesInput && arrivingSinceNanos.isPresent() && isLate(arrivingSinceNanos.getAsLong())) {
-      refuse(arriving.filter(Share::awaitsRoom).isPresent() ? EtcdError.TOO_MANY_REQUESTS : TOO_SLOW);
+      refuse(arriving.filter(Share::awaitsRoom).isPresent() ? Requests.NO_MEMORY : TOO_SLOW);
     } else if (takesInput && isLate(openedNanos) && method != Method.HEALTH_WATCH) {
       requests.recognise(head).ifPresent(this::refuse);
     }
@@ -292,9 +293,14 @@ abstract class PortCall implements Incoming, Sink {
   }
 
   @Override
+  public final void onWatcherRefused(EtcdError error) {
+    execute(() -> head.report().maybeReportRefusal(error));
+  }
+
+  @Override
   public final void end(Optional<EtcdError> error) {
     execute(() -> {
-      head.report().onEnded(error.map(EtcdError::code).orElse(Code.OK));
+      error.ifPresentOrElse(head.report()::onFailed, () -> head.report().onEnded(Code.OK));
       boolean wasAnswered = isAnswered;
       isAnswered = true;
       endInput();

@@ -48,7 +48,7 @@ final class ProtocolChooser extends ByteToMessageDecoder {
       boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
       if (isHttp2 && isSpare) {
         in.skipBytes(in.readableBytes());
-        requests.turnAway(link);
+        requests.turnAway(link, "");
         return;
       }
       Peer peer = new Peer(link, requests.newAccounts(), requests.places(), link.tlsSession().flatMap(CommonName::of));

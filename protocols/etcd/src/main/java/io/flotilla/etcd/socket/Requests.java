@@ -11,6 +11,9 @@ import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.Tenant;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -24,12 +27,15 @@ final class Requests {
   static final Duration ARRIVAL_LIMIT = Duration.ofSeconds(30);
 
   static final String MAX_CONNECTIONS = "flotilla.etcd.max-connections";
+  static final EtcdError TOO_MANY_CALLS = EtcdError.overloaded("the node has too many open calls and streams", "flotilla.etcd.max-calls");
+  static final EtcdError NO_MEMORY =
+      EtcdError.overloaded("other requests hold too much of the port's memory", "flotilla.etcd.max-bytes-in-flight");
   private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
   /** etcd lets gRPC receive this much more than a request may have, and has another error beyond that. */
   private static final int GRPC_SPARE_BYTES = 512 * 1024;
   /** Any page could otherwise post to a port on loopback. */
   private static final EtcdError FROM_BROWSER =
-      EtcdError.ofFlotilla(Code.PERMISSION_DENIED, "requests of web pages are refused");
+      EtcdError.refusal(Code.PERMISSION_DENIED, Refusal.Kind.PERMISSION, "requests of web pages are refused");
 
   private final PortSettings settings;
   private final Gateway gateway;
@@ -70,8 +76,10 @@ final class Requests {
   }
 
   /** Closes a connection that is not a probe's, so that its client tries another node. */
-  void turnAway(Link link) {
+  void turnAway(Link link, String user) {
     LOG.warn("The limit of {} connections is reached ({}), so new ones serve only probes", settings.connections().limit(), MAX_CONNECTIONS);
+    gateway.listener().onRefused(new Refusal(ClientPort.ETCD, Refusal.Kind.LIMIT, ClientAddress.of(link.peer()), user,
+        "the port has too many connections", MAX_CONNECTIONS));
     link.closeSoon();
   }
 
@@ -96,29 +104,30 @@ final class Requests {
   Incoming open(Head head, Outlet outlet, boolean isHttp2) {
     boolean isGrpc = isHttp2
         && head.header("content-type").filter(type -> type.startsWith(GrpcCall.CONTENT_TYPE)).isPresent();
+    head.report().onPath(head.path());
     try {
       FROM_BROWSER.unless(head.header("origin").isEmpty());
       if (!head.method().equals("POST")) {
         return answerPlainly(head, outlet);
       }
       String path = head.path();
-      Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path))
-          .orElseThrow(() -> refusalOf(path, isGrpc).exception());
-      head.report().onMethod(method);
+      Optional<Method> known = isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path);
+      known.ifPresent(head.report()::onMethod);
       var _ = recognise(head);
+      Method method = known.orElseThrow(() -> refusalOf(path, isGrpc).exception());
       if (!maybeTakePlace(head.peer(), method)) {
         head.peer().isTurnedAway = true;
-        turnAway(head.peer().link);
+        turnAway(head.peer().link, head.report().user());
         head.report().onEnded(Code.UNAVAILABLE);
         return Incoming.IGNORED;
       }
       PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
       if (!call.tryTakePlace()) {
-        throw gateway.refuse(method, EtcdError.TOO_MANY_REQUESTS);
+        throw gateway.refuse(method, TOO_MANY_CALLS);
       }
       return call;
     } catch (EtcdException refused) {
-      head.report().onEnded(refused.error().code());
+      head.report().onFailed(refused.error());
       var _ = isGrpc ? GrpcCall.refuse(outlet, refused.error()) : JsonCall.refuse(outlet, refused.error());
       return Incoming.IGNORED;
     }
@@ -155,14 +164,14 @@ final class Requests {
 
   private static EtcdError refusalOf(String path, boolean isGrpc) {
     return isGrpc || path.startsWith("/v3/") ? Method.refusalOf(path)
-        : EtcdError.ofFlotilla(Code.NOT_FOUND, "this port has only etcd's API of version 3, below /v3/");
+        : EtcdError.refusal(Code.NOT_FOUND, Refusal.Kind.UNSUPPORTED, "this port has only etcd's API of version 3, below /v3/");
   }
 
   private Incoming answerPlainly(Head head, Outlet outlet) {
     var _ = recognise(head);
     if (!plain.maybeAnswer(head, outlet)) {
       throw (Method.ofJsonPath(head.path()).isPresent()
-          ? EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the method must be POST")
+          ? EtcdError.unsupported("the method must be POST")
           : refusalOf(head.path(), false)).exception();
     }
     return Incoming.IGNORED;

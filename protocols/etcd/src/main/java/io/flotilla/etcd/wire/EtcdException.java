@@ -4,14 +4,14 @@ package io.flotilla.etcd.wire;
 public final class EtcdException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final Code code;
+  private final transient EtcdError error;
 
   EtcdException(EtcdError error) {
     super(error.message(), null, false, false);
-    code = error.code();
+    this.error = error;
   }
 
   public EtcdError error() {
-    return new EtcdError(code, getMessage());
+    return error;
   }
 }

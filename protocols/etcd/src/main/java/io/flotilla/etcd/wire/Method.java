@@ -126,7 +126,7 @@ public enum Method {
     String advice = Stream.of(Map.entry("auth", "access"), Map.entry("member", "nodes"), Map.entry("downgrade", "upgrade"))
         .filter(subject -> lower.contains(subject.getKey())).findFirst()
         .map(subject -> "; use 'flotilla %s'".formatted(subject.getValue())).orElse("");
-    return EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "this call is not offered" + advice);
+    return EtcdError.unsupported("this call is not offered" + advice);
   }
 
   /** The name without the service, such as {@code Put}. */

@@ -1,0 +1,53 @@
+package io.flotilla.etcd.gateway;
+
+import io.flotilla.etcd.wire.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Holds calls back until a node that has just started has read the users, for at most the request timeout. Otherwise a
+ * client would get an error for a write that needs only a moment more. The gateway's actor uses it.
+ */
+final class UserWait {
+  /** These need no user, and must also answer while the cluster has no majority. */
+  private static final Set<Method> PUBLIC = Set.of(Method.HEALTH_CHECK, Method.HEALTH_WATCH, Method.MEMBER_LIST, Method.AUTH_STATUS);
+
+  private final GatewayContext context;
+  /** The steps of each call, in their order. The port's limits of calls and of memory bound them. */
+  private final Map<Call, List<Runnable>> waiting = new LinkedHashMap<>();
+
+  UserWait(GatewayContext context) {
+    this.context = context;
+  }
+
+  /** Runs a step of the call, at once unless the call waits. */
+  void run(Call call, Runnable step) {
+    if (mustWait(call) || waiting.containsKey(call)) {
+      waiting.computeIfAbsent(call, _ -> new ArrayList<>()).add(step);
+    } else {
+      step.run();
+    }
+  }
+
+  /** Continues the calls whose wait is over. */
+  void resume() {
+    for (Call call : List.copyOf(waiting.keySet())) {
+      if (!mustWait(call)) {
+        waiting.remove(call).forEach(Runnable::run);
+      }
+    }
+  }
+
+  private boolean mustWait(Call call) {
+    if (!context.access.lacksUsers() || PUBLIC.contains(call.method) || call.isEnded() || context.isStopping()) {
+      return false;
+    }
+    Duration waited = Duration.ofNanos(context.self.nanos() - call.beganNanos);
+    boolean clientWaits = call.metadata.timeout().map(timeout -> waited.compareTo(timeout) < 0).orElse(true);
+    return clientWaits && waited.compareTo(context.settings.requestTimeout()) < 0;
+  }
+}
