@@ -9,6 +9,8 @@ import io.flotilla.scenarios.cluster.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,11 +19,13 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
@@ -46,6 +50,9 @@ abstract class BrowserCases extends BucketFixture {
       chosen.items.add(new File(['submitted'], 'plain.txt'));
       input({type: 'file', name: 'file'}).files = chosen.files;
       input({type: 'submit', name: 'send'}).click();""";
+  private static final String PLAYER = """
+      const player = document.querySelector('video');
+      return player.readyState > 0 ? 'loaded' : player.networkState === player.NETWORK_NO_SOURCE ? 'failed' : null;""";
 
   BrowserCases(FilesCluster cluster) {
     super(cluster);
@@ -95,6 +102,40 @@ abstract class BrowserCases extends BucketFixture {
     } finally {
       pages.stop(0);
     }
+  }
+
+  @Test
+  void aLinkToASoundPlaysButAPageRunsNoScript() {
+    String page = "<html xmlns='http://www.w3.org/1999/xhtml'><body>text<script>document.title = 'ran'</script></body></html>";
+    s3.putObject(request -> request.bucket(bucket).key("sound"), RequestBody.fromBytes(silence()));
+    put("page", page);
+    try (Browser browser = new Browser()) {
+      browser.driver.get(linkTo("sound", "audio/wav"));
+      assertThat(Await.value("the player has the sound, or gives up",
+          () -> Optional.ofNullable(browser.driver.executeScript(PLAYER)))).isEqualTo("loaded");
+
+      for (String type : List.of("text/html", "image/svg+xml", "video/mp4;a=b, text/html")) {
+        browser.driver.get(linkTo("page", type));
+        assertThat(browser.driver.executeScript("return [document.title, origin]")).as(type).isEqualTo(List.of("", "null"));
+      }
+    }
+  }
+
+  private String linkTo(String key, String type) {
+    try (S3Presigner signer = S3Presigner.builder().endpointOverride(cluster.endpoint("n2")).region(Region.US_EAST_1)
+        .credentialsProvider(cluster::key).build()) {
+      return signer.presignGetObject(url -> url.signatureDuration(Duration.ofHours(1))
+          .getObjectRequest(request -> request.bucket(bucket).key(key).responseContentType(type))).url().toString();
+    }
+  }
+
+  /** A WAV file of one second, with one channel of 8-bit samples. */
+  private static byte[] silence() {
+    int samples = 8000;
+    return ByteBuffer.allocate(44 + samples).order(ByteOrder.LITTLE_ENDIAN)
+        .put("RIFF".getBytes(UTF_8)).putInt(36 + samples).put("WAVEfmt ".getBytes(UTF_8)).putInt(16)
+        .putShort((short) 1).putShort((short) 1).putInt(samples).putInt(samples).putShort((short) 1).putShort((short) 8)
+        .put("data".getBytes(UTF_8)).putInt(samples).array();
   }
 
   private static String fetch(Browser browser, String url, Map<String, String> options, Map<String, String> fields) {

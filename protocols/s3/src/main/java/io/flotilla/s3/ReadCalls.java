@@ -113,9 +113,10 @@ record ReadCalls(ObjectStore store) {
   private static ResponseHead headOf(S3Request request, S3Reply reply, ObjectInfo info, Optional<ByteRange> range) {
     ResponseHead head = withVersion(reply.head(range.isPresent() ? S3Reply.PARTIAL_CONTENT : S3Reply.OK), info);
     range.ifPresent(part -> head.with("Content-Range", part.toContentRange(info.sizeBytes())));
-    headersOf(request, info).forEach(head::with);
-    // The console has the same host, and cookies ignore ports. So a stored page must not run scripts with this origin.
-    return head.with("Accept-Ranges", "bytes").with("X-Content-Type-Options", "nosniff").with("Content-Security-Policy", "sandbox");
+    Map<String, String> headers = headersOf(request, info);
+    headers.forEach(head::with);
+    head.with("Accept-Ranges", "bytes").with("X-Content-Type-Options", "nosniff");
+    return BrowserSandbox.isNeededFor(headers.get("content-type")) ? head.with("Content-Security-Policy", "sandbox") : head;
   }
 
   private static ResponseHead notModified(S3Request request, S3Reply reply, ObjectInfo info) {
