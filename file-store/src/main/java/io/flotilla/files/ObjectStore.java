@@ -101,6 +101,11 @@ public final class ObjectStore {
     return new BucketSettings(calls);
   }
 
+  /** A node refuses all calls while it starts. A port calls this first, so that a client waits up to the request timeout instead. */
+  public void awaitStart() {
+    node.presence().awaitStart();
+  }
+
   /** The memory that all reads and drafts of this node share. */
   public long bufferBytes() {
     return node.settings().bufferBytes();

@@ -40,6 +40,8 @@ public final class Presence {
   private final FileSettings settings;
   private final UUID tableIdIfFirst;
   private final ChunkPort port;
+  /** Completes with the first roster, or when the folder turns out to belong to another namespace. */
+  private final CompletableFuture<Void> started = new CompletableFuture<>();
 
   /** Read only once, because the size of some file systems varies with their use, and each change would move chunks. */
   private long capacityBytes;
@@ -61,6 +63,13 @@ public final class Presence {
 
   public Roster roster() {
     return roster.orElseThrow(() -> new StoreException(Refusal.UNAVAILABLE, obstacle));
+  }
+
+  /** Waits while the node starts, but at most for the request timeout. */
+  public void awaitStart() {
+    if (!started.isDone()) {
+      var _ = chains.platform().threads().await(started, settings.requestTimeout());
+    }
   }
 
   public Optional<String> whyNotReady() {
@@ -122,6 +131,7 @@ public final class Presence {
   private Roster use(NamespaceReply.Nodes nodes) {
     Roster latest = Roster.of(nodes.nodes().values(), registry, settings);
     roster = Optional.of(latest);
+    started.complete(null);
     return latest;
   }
 
@@ -139,6 +149,7 @@ public final class Presence {
       LOG.error("The file store cannot start: {}", reason);
     }
     obstacle = reason;
+    started.complete(null);
     return false;
   }
 }

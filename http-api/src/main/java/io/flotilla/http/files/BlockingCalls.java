@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs a limited number of calls of one part of the file store, each on a virtual thread. Thread-safe. */
@@ -28,10 +29,17 @@ final class BlockingCalls<T> {
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
+  private final Consumer<T> awaitStart;
   private final Semaphore permits = new Semaphore(MAX_CALLS);
 
   BlockingCalls(Optional<T> part) {
+    this(part, _ -> { });
+  }
+
+  /** {@code awaitStart} runs before each call, and within its time limit. */
+  BlockingCalls(Optional<T> part, Consumer<T> awaitStart) {
     this.part = part;
+    this.awaitStart = awaitStart;
   }
 
   /** Answers with the call's result as JSON. */
@@ -91,6 +99,7 @@ final class BlockingCalls<T> {
 
   private <R> R run(Function<T, R> call, T target, Function<String, Problem> unknown) {
     try {
+      awaitStart.accept(target);
       return call.apply(target);
     } catch (StoreException refused) {
       throw problemOf(refused, unknown).refused();

@@ -45,7 +45,7 @@ public final class BucketRoutes {
 
   /** {@code store} is empty if the file store is off. */
   public BucketRoutes(Optional<ObjectStore> store) {
-    calls = new BlockingCalls<>(store);
+    calls = new BlockingCalls<>(store, ObjectStore::awaitStart);
   }
 
   public List<Route> routes() {

@@ -30,7 +30,7 @@ public final class ContentRoutes {
 
   /** {@code store} is empty if the file store is off. */
   public ContentRoutes(Optional<ObjectStore> store) {
-    this.calls = new BlockingCalls<>(store);
+    this.calls = new BlockingCalls<>(store, ObjectStore::awaitStart);
   }
 
   public List<Route> routes() {

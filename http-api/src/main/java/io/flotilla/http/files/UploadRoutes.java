@@ -37,7 +37,7 @@ public final class UploadRoutes {
 
   /** {@code store} is empty if the file store is off. */
   public UploadRoutes(Optional<ObjectStore> store, HttpContext http) {
-    calls = new BlockingCalls<>(store);
+    calls = new BlockingCalls<>(store, ObjectStore::awaitStart);
     bodies = http.bodies();
   }
 

@@ -40,7 +40,7 @@ public final class VersionRoutes {
 
   /** {@code store} is empty if the file store is disabled. */
   public VersionRoutes(Optional<ObjectStore> store) {
-    calls = new BlockingCalls<>(store);
+    calls = new BlockingCalls<>(store, ObjectStore::awaitStart);
   }
 
   public List<Route> routes() {
