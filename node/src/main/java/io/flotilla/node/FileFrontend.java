@@ -131,7 +131,8 @@ final class FileFrontend implements ServiceFrontend {
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
   private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, NodeContext node) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, NodeHealth.requestsOf(node), node.admission()::isOpen);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, NodeHealth.requestsOf(node), node.admission()::isOpen,
+          node::folderLevel);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

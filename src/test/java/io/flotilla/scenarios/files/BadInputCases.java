@@ -81,7 +81,7 @@ abstract class BadInputCases extends BucketFixture {
 
   @Test
   void missingFeatures() throws IOException {
-    expect("501 NotImplemented", request("PUT", "/a?acl"));
+    expect("501 NotImplemented", request("PUT", "/a?acl").header("x-amz-acl", "public-read-write"));
     expect("501 NotImplemented", request("DELETE", "/a?acl"));
     expect("501 NotImplemented", request("PUT", "?replication"));
     expect("400 MalformedXML", request("PUT", "/a?tagging"));

@@ -33,6 +33,7 @@ abstract class PublicCases extends BucketFixture {
     assertThat(asStranger("GET", "/pub/a")).endsWith("text of pub/a").contains("Content-Security-Policy: sandbox");
     assertThat(asStranger("GET", "?list-type=2&prefix=pub/list/&start-after=a")).contains("<KeyCount>1</KeyCount>");
     assertThat(asStranger("GET", "/pub/a?v=4")).endsWith("text of pub/a");
+    assertThat(asStranger("GET", "/pub/a?x-amz-tagging-directive=ACCESS")).endsWith("text of pub/a").doesNotContain("x-amz-tagging:");
     assertThat(asStranger("GET", "/pub/list/missing")).isEqualTo("404 NoSuchKey");
     assertThat(asStranger("GET", "/pub/a?response-content-type=text/html")).isEqualTo("400 InvalidRequest");
     for (String target : List.of("/public", "/secret/c", "/pub/../secret/c", "/pub/missing", "", "?prefix=pub/",

@@ -24,6 +24,9 @@ abstract class ReferenceCases extends BucketFixture {
   private static final Set<MarshallLocation> LOCATIONS = Set.of(MarshallLocation.HEADER, MarshallLocation.QUERY_PARAM);
   private static final Set<String> STORED = Set.of("cache-control", "content-disposition", "content-encoding", "content-language",
       "content-type", "expires", "x-amz-meta-", "x-amz-tagging");
+  /** No value of these changes an outcome. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of("x-amz-request-payer", "x-amz-optional-object-attributes", "x-amz-mfa", "x-amz-bucket-object-lock-token");
   /** Nonsense meets these conditions, or counts as none. */
   private static final Map<String, String> FAILING_CONDITIONS = Map.of("if-none-match", "*", "range", "bytes=99-99",
       "if-modified-since", "Fri, 01 Jan 2100 00:00:00 GMT", "if-unmodified-since", "Thu, 01 Jan 1970 00:00:00 GMT");
@@ -55,7 +58,7 @@ abstract class ReferenceCases extends BucketFixture {
       "GetObjectLockConfiguration, GET, /B?object-lock, 404", "PutObjectTagging, PUT, /B/a?tagging, 200",
       "DeleteObjectTagging, DELETE, /B/a?tagging, 204", "PutObjectRetention, PUT, /B/a?retention, 200",
       "GetObjectRetention, GET, /B/a?retention, 400", "GetObjectLegalHold, GET, /B/a?legal-hold, 400",
-      "GetObjectAttributes, GET, /B/a?attributes, 200"})
+      "GetObjectAttributes, GET, /B/a?attributes, 200", "PutObjectAcl, PUT, /B/a?acl, 200", "PutBucketAcl, PUT, /B?acl, 200"})
   void eachHeaderAndParameterIsObeyedOrRefused(String call, String method, String pattern, int status) throws Exception {
     put("a", "old");
     put("source", "new");
@@ -80,7 +83,8 @@ abstract class ReferenceCases extends BucketFixture {
   private static List<SdkField<?>> fieldsOf(String call) throws ReflectiveOperationException {
     Class<?> type = Class.forName(S3Request.class.getPackageName() + "." + call + "Request");
     List<SdkField<?>> fields = ((SdkPojo) type.getMethod("builder").invoke(null)).sdkFields().stream()
-        .filter(field -> LOCATIONS.contains(field.location()) && !field.locationName().equals("Content-Length")).toList();
+        .filter(field -> LOCATIONS.contains(field.location()) && !field.locationName().equals("Content-Length"))
+        .filter(field -> !WITHOUT_EFFECT.contains(field.locationName())).toList();
     assertThat(fields).isNotEmpty();
     return fields;
   }
@@ -92,7 +96,7 @@ abstract class ReferenceCases extends BucketFixture {
       return plain(call, method, target).header(name.endsWith("-") ? name + "a" : name, FAILING_CONDITIONS.getOrDefault(condition, NONSENSE));
     }
     String parameter = name + "=" + NONSENSE;
-    return plain(call, method, target.contains(name + "=") ? target.replaceFirst(name + "=\\d+", parameter)
+    return plain(call, method, target.contains(name + "=") ? target.replaceFirst(name + "=[^&]+", parameter)
         : target + (target.contains("?") ? "&" : "?") + parameter);
   }
 
@@ -118,6 +122,7 @@ abstract class ReferenceCases extends BucketFixture {
           request.body("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
       case "PutObjectLockConfiguration" ->
           request.body("<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>");
+      case "PutObjectAcl", "PutBucketAcl" -> request.body("<AccessControlPolicy><AccessControlList/></AccessControlPolicy>");
       case "PutObjectRetention" -> request.body("<Retention/>");
       case "GetObjectAttributes" -> request.header("x-amz-object-attributes", "ETag");
       default -> request;
@@ -134,7 +139,7 @@ abstract class ReferenceCases extends BucketFixture {
       return false;
     }
     if (call.equals("CreateMultipartUpload")) {
-      useUpload(response.replaceFirst("(?s).*<UploadId>(\\d+).*", "$1"));
+      useUpload(response.replaceFirst("(?s).*<UploadId>([^<]+).*", "$1"));
       plain("CompleteMultipartUpload", "POST", "/" + bucket + "/a?uploadId=" + upload).send();
     }
     if (field.locationName().equals("x-amz-tagging")) {

@@ -92,6 +92,13 @@ class S3Test {
   }
 
   @Nested
+  class NoEffect extends NoEffectCases {
+    NoEffect() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class ErrorElements extends ErrorElementCases {
     ErrorElements() {
       super(shared);
@@ -136,6 +143,14 @@ class S3Test {
   @Nested
   class Tours extends TourCases {
     Tours() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  @Order(Integer.MAX_VALUE - 1)
+  class Restart extends RestartCases {
+    Restart() {
       super(shared);
     }
   }

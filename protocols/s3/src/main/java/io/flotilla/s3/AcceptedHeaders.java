@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The headers that each call obeys. Any other header that asks for something is refused. Otherwise a client would believe that its
- * object is encrypted, or would rely on a condition that has no effect.
+ * The headers that each call obeys. Any other header that asks for something is refused, except for the {@link IgnoredHeaders}.
+ * Otherwise a client would believe that its object is encrypted, or would rely on a condition that has no effect.
  */
 final class AcceptedHeaders {
   static final String STORAGE_CLASS = "x-amz-storage-class";
@@ -24,7 +24,8 @@ final class AcceptedHeaders {
   static final String BYPASS = "x-amz-bypass-governance-retention";
   private static final String TYPE = PartChecksums.TYPE;
   static final String MODE = "x-amz-checksum-mode";
-  private static final String OWNER = "x-amz-expected-bucket-owner";
+  static final String REDIRECT = "x-amz-website-redirect-location";
+  static final String OWNER = "x-amz-expected-bucket-owner";
   private static final String SOURCE_OWNER = "x-amz-source-expected-bucket-owner";
 
   /** The standard headers that ask for something. All others are about the transport, or describe the body. */
@@ -53,12 +54,12 @@ final class AcceptedHeaders {
       Map.entry(SOURCE_OWNER, List.of(Elements.OWNER)),
       Map.entry(STORAGE_CLASS, STORAGE_CLASSES),
       Map.entry(TraitHeaders.ACL, PRIVATE_ACLS),
+      Map.entry(AclCalls.FULL_CONTROL, List.of("id=" + Elements.OWNER, "id=\"" + Elements.OWNER + "\"")),
+      Map.entry(REDIRECT, List.of("")),
       Map.entry("x-amz-object-ownership", List.of("BucketOwnerEnforced", "BucketOwnerPreferred", "ObjectWriter")),
       Map.entry("x-amz-bucket-namespace", List.of("global")),
       Map.entry(OBJECT_LOCK, List.of("false")),
       Map.entry(BYPASS, List.of("true", "false")),
-      Map.entry("x-amz-request-payer", List.of("requester")),
-      Map.entry("x-amz-optional-object-attributes", List.of("RestoreStatus")),
       Map.entry(TraitHeaders.TAGS, List.of("")),
       Map.entry(WriteCalls.TAG_DIRECTIVE, List.of("COPY", "REPLACE")),
       Map.entry(SettingCalls.TRANSITION_SIZE, List.of(SettingCalls.USUAL_TRANSITION_SIZE)),
@@ -89,10 +90,9 @@ final class AcceptedHeaders {
 
   private AcceptedHeaders() {}
 
-  /** s3cmd and the clients of MinIO and of AWS's CRT repeat the headers of a large upload or copy in its other calls. */
   private static List<String> groupsOf(S3Call call) {
     return switch (call) {
-      case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", CHECKSUM); // AWS's SDK for Java may send that of the empty body.
+      case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", MODE);
       case GET_OBJECT_ATTRIBUTES ->
           List.of(OF_READ, AttributesCall.WANTED, AttributesCall.MAX_PARTS, AttributesCall.MARKER);
       case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, TRAITS);
@@ -102,46 +102,50 @@ final class AcceptedHeaders {
       case APPEND_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, STAMP, AppendCall.OFFSET);
       case RENAME_OBJECT -> List.of(OF_WRITE, STAMP, RenameCall.SOURCE, RenameCall.IF_MATCH, RenameCall.IF_NONE_MATCH);
       case SNAPSHOT_FOLDER -> List.of(STAMP, CopySource.HEADER);
-      case CREATE_MULTIPART_UPLOAD ->
-          List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE, TRAITS);
+      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, TRAITS);
       case UPLOAD_PART_COPY -> List.of(SOURCE, CopySource.HEADER + "-range");
-      case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE, S3Headers.USER_PREFIX);
-      case ABORT_MULTIPART_UPLOAD -> List.of(UPLOAD_CHECKSUM, SDK_ALGORITHM);
-      case UPLOAD_PART -> List.of(CHECKSUM, S3Headers.USER_PREFIX);
+      case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE);
+      case PUT_OBJECT_ACL -> List.of(CHECKSUM, TraitHeaders.ACL);
       case CREATE_BUCKET -> List.of(CHECKSUM, OBJECT_LOCK);
-      case DELETE_OBJECTS, PUT_BUCKET_VERSIONING, PUT_OBJECT_LOCK_CONFIGURATION, PUT_BUCKET_TAGGING, PUT_BUCKET_POLICY,
-          PUT_BUCKET_CORS,
-          PUT_BUCKET_LIFECYCLE, PUT_OBJECT_TAGGING, PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> List.of(CHECKSUM);
-      case LIST_BUCKETS, HEAD_BUCKET, DELETE_BUCKET, GET_BUCKET_LOCATION, GET_BUCKET_ACL, GET_BUCKET_VERSIONING, GET_BUCKET_TAGGING,
-          GET_BUCKET_POLICY, GET_BUCKET_CORS, GET_BUCKET_LIFECYCLE, GET_BUCKET_REQUEST_PAYMENT, LIST_OBJECTS, LIST_OBJECTS_V2,
-          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS,
-          GET_OBJECT_LOCK_CONFIGURATION, GET_BUCKET_POLICY_STATUS, DELETE_BUCKET_TAGGING, DELETE_BUCKET_POLICY,
-          DELETE_BUCKET_CORS,
-          DELETE_BUCKET_LIFECYCLE, DELETE_OBJECT_TAGGING, GET_OBJECT_RETENTION, GET_OBJECT_LEGAL_HOLD,
-          PREFLIGHT -> List.of();
+      case UPLOAD_PART, DELETE_OBJECTS, PUT_BUCKET_VERSIONING, PUT_OBJECT_LOCK_CONFIGURATION, PUT_BUCKET_TAGGING, PUT_BUCKET_POLICY,
+          PUT_BUCKET_CORS, PUT_BUCKET_ACL, PUT_BUCKET_LIFECYCLE, PUT_OBJECT_TAGGING, PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD ->
+          List.of(CHECKSUM);
+      default -> List.of();
     };
   }
 
   static void check(S3Call call, S3Headers headers) {
-    check(BY_CALL.get(call), call.title(), headers);
+    check(call, BY_CALL.get(call), call.title(), headers);
   }
 
   /** What a form asks for must be in its fields, because only those are signed. */
   static void checkHeadOfForm(S3Headers headers) {
-    check(BY_CALL.get(S3Call.PREFLIGHT), "a form, except as a field", headers);
+    check(S3Call.POST_OBJECT, BY_CALL.get(S3Call.PREFLIGHT), "a form, except as a field", headers);
   }
 
-  private static void check(Set<String> obeyed, String title, S3Headers headers) {
+  private static void check(S3Call call, Set<String> obeyed, String title, S3Headers headers) {
     for (String name : headers.names()) {
-      boolean asksForSomething = name.startsWith("x-amz-") || name.startsWith("flotilla-") || STANDARD.contains(name);
-      String entry = name.startsWith(S3Headers.USER_PREFIX) ? S3Headers.USER_PREFIX : name;
-      if (asksForSomething && !ALWAYS_TRUE.containsKey(name) && !obeyed.contains(entry)) {
-        throw MisplacedHeaders.refusalOf(name, title);
+      if (obeyed.contains(name.startsWith(S3Headers.USER_PREFIX) ? S3Headers.USER_PREFIX : name)) {
+        if (CHOICES.containsKey(name)) {
+          throwUnlessAmong(CHOICES.get(name), name, headers);
+        }
+      } else if (asksForSomething(name) && !IgnoredHeaders.isIgnored(call, name)) {
+        if (!ALWAYS_TRUE.containsKey(name)) {
+          throw MisplacedHeaders.refusalOf(name, title);
+        }
+        throwUnlessAmong(ALWAYS_TRUE.get(name), name, headers);
       }
-      List<String> values = obeyed.contains(entry) ? CHOICES.get(name) : ALWAYS_TRUE.get(name);
-      if (values != null && values.stream().noneMatch(headers.get(name).orElseThrow()::equalsIgnoreCase)) {
-        throw refusalOf(name, headers.get(name).orElseThrow(), values);
-      }
+    }
+  }
+
+  private static boolean asksForSomething(String name) {
+    return name.startsWith("x-amz-") || name.startsWith("flotilla-") || STANDARD.contains(name);
+  }
+
+  private static void throwUnlessAmong(List<String> values, String name, S3Headers headers) {
+    String value = headers.get(name).orElseThrow();
+    if (values.stream().noneMatch(value::equalsIgnoreCase)) {
+      throw refusalOf(name, value, values);
     }
   }
 

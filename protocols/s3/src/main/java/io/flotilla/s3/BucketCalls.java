@@ -3,13 +3,14 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
 import java.util.List;
 
 /** The calls for buckets themselves. */
-record BucketCalls(ObjectStore store) {
+record BucketCalls(ObjectStore store, OpaqueIds ids) {
   XmlWriter list(S3Request request) {
     int most = request.reservePage("max-buckets", ObjectStore.MAX_BUCKETS);
     if (most == 0) {
@@ -17,14 +18,14 @@ record BucketCalls(ObjectStore store) {
     }
     boolean isInRegion = request.target().parameter("bucket-region").map(Elements.REGION::equals).orElse(true);
     String prefix = request.parameter("prefix");
-    String after = request.parameter("continuation-token");
+    String after = OpaqueIds.withoutPrefix(request.parameter("continuation-token"));
     List<NamespaceReply.Bucket> visible = store.buckets().stream()
         .filter(bucket -> isInRegion && bucket.name().startsWith(prefix) && bucket.name().compareTo(after) > 0)
         .filter(bucket -> request.access().permissions().maySee(bucket.name())).toList();
     XmlWriter xml = Elements.addOwner(XmlWriter.of("ListAllMyBucketsResult")).begin("Buckets");
     visible.stream().limit(most).forEach(bucket ->
         xml.begin("Bucket").add("Name", bucket.name()).add("CreationDate", Elements.time(bucket.createdMillis())).end());
-    return visible.size() > most ? xml.end().add("ContinuationToken", visible.get(most - 1).name()) : xml;
+    return visible.size() > most ? xml.end().add("ContinuationToken", ids.textOf(visible.get(most - 1).name())) : xml;
   }
 
   void create(S3Request request, S3Reply reply) throws IOException {
@@ -51,6 +52,16 @@ record BucketCalls(ObjectStore store) {
 
   void delete(S3Request request, S3Reply reply) throws IOException {
     request.changing(store).deleteBucket(request.access().writableBucket());
+    reply.noContent();
+  }
+
+  /** The answer to a read of a setting that no bucket can have. */
+  S3Exception lacks(S3Request request, S3Error error, String title) {
+    return ifExists(request, error.because("The bucket has no " + title).with("BucketName", request.target().bucket()));
+  }
+
+  void deleteMissingSetting(S3Request request, S3Reply reply) throws IOException {
+    var _ = store.bucket(request.access().writableBucket());
     reply.noContent();
   }
 

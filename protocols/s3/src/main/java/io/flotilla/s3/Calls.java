@@ -2,6 +2,7 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.rules.BucketSetting.SettingKind;
+import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
 
@@ -9,6 +10,7 @@ import java.io.IOException;
 final class Calls {
   private final BucketCalls buckets;
   private final SettingCalls settings;
+  private final AclCalls acls;
   private final ListCalls listings;
   private final ReadCalls reads;
   private final AttributesCall attributes;
@@ -20,16 +22,17 @@ final class Calls {
   private final RenameCall renames;
   private final SnapshotCall snapshots;
 
-  Calls(ObjectStore store) {
-    buckets = new BucketCalls(store);
+  Calls(ObjectStore store, OpaqueIds ids) {
+    buckets = new BucketCalls(store, ids);
     settings = new SettingCalls(store);
-    listings = new ListCalls(store);
+    acls = new AclCalls(store);
+    listings = new ListCalls(store, ids);
     reads = new ReadCalls(store);
     attributes = new AttributesCall(store);
     traits = new TraitCalls(store);
     writes = new WriteCalls(store);
     deletions = new DeleteCalls(store);
-    uploads = new UploadCalls(store);
+    uploads = new UploadCalls(store, ids);
     appends = new AppendCall(store);
     renames = new RenameCall(store);
     snapshots = new SnapshotCall(store);
@@ -91,6 +94,19 @@ final class Calls {
           reply.xml(buckets.ifExists(request, XmlWriter.of("RequestPaymentConfiguration").add("Payer", "BucketOwner")));
       case GET_BUCKET_ACL -> reply.xml(buckets.ifExists(request, Elements.privateAcl()));
       case GET_OBJECT_ACL -> reply.xml(reads.ifExists(request, reply, Elements.privateAcl()));
+      case PUT_BUCKET_ACL -> acls.putOfBucket(request, reply);
+      case PUT_OBJECT_ACL -> acls.putOfObject(request, reply);
+      case GET_BUCKET_ACCELERATE_CONFIGURATION -> reply.xml(buckets.ifExists(request, XmlWriter.of("AccelerateConfiguration")));
+      case GET_BUCKET_LOGGING -> reply.xml(buckets.ifExists(request, XmlWriter.of("BucketLoggingStatus")));
+      case GET_BUCKET_NOTIFICATION_CONFIGURATION -> reply.xml(buckets.ifExists(request, XmlWriter.of("NotificationConfiguration")));
+      case GET_BUCKET_ENCRYPTION -> throw buckets.lacks(request, S3Error.SERVER_SIDE_ENCRYPTION_CONFIGURATION_NOT_FOUND, "encryption");
+      case GET_BUCKET_OWNERSHIP_CONTROLS -> throw buckets.lacks(request, S3Error.OWNERSHIP_CONTROLS_NOT_FOUND, "ownership controls");
+      case GET_BUCKET_REPLICATION -> throw buckets.lacks(request, S3Error.REPLICATION_CONFIGURATION_NOT_FOUND, "replication rules");
+      case GET_BUCKET_WEBSITE -> throw buckets.lacks(request, S3Error.NO_SUCH_WEBSITE_CONFIGURATION, "website");
+      case GET_PUBLIC_ACCESS_BLOCK ->
+          throw buckets.lacks(request, S3Error.NO_SUCH_PUBLIC_ACCESS_BLOCK_CONFIGURATION, "public access block");
+      case DELETE_BUCKET_ENCRYPTION, DELETE_BUCKET_OWNERSHIP_CONTROLS, DELETE_BUCKET_REPLICATION, DELETE_BUCKET_WEBSITE,
+          DELETE_PUBLIC_ACCESS_BLOCK -> buckets.deleteMissingSetting(request, reply);
       case POST_OBJECT, PREFLIGHT ->
           throw new IllegalArgumentException("the handler serves %s, whose head is not signed".formatted(call));
     }

@@ -42,7 +42,7 @@ record DeleteCalls(ObjectStore store) {
     XmlWriter result = XmlWriter.of("DeleteResult");
     List<VersionDeletion> deletions = new ArrayList<>();
     for (XmlElement object : document.requireAll("Object", MAX_DELETIONS)) {
-      deletionOf(object, request.access(), result).ifPresent(deletions::add);
+      deletionOf(object, request, result).ifPresent(deletions::add);
     }
     if (deletions.isEmpty()) {
       return result;
@@ -52,7 +52,7 @@ record DeleteCalls(ObjectStore store) {
       NamespaceReply.Removal removal = removals.next();
       String key = deletion.deletion().name().key();
       if (removal.refusal().isPresent()) {
-        addError(result, key, deletion.id(), errorOf(deletion, removal.refusal().get()));
+        addError(request, result, key, deletion.id(), errorOf(deletion, removal.refusal().get()));
       } else if (!isQuiet) {
         result.begin("Deleted").add("Key", key).addIfPresent("VersionId", deletion.id())
             .addIfPresent("DeleteMarker", removal.marker().map(_ -> true))
@@ -66,7 +66,7 @@ record DeleteCalls(ObjectStore store) {
     return request.changing(store).versions().delete(deletions, request.bypassesGovernance());
   }
 
-  private static Optional<VersionDeletion> deletionOf(XmlElement object, RequestAccess access, XmlWriter result) {
+  private static Optional<VersionDeletion> deletionOf(XmlElement object, S3Request request, XmlWriter result) {
     if (object.find("Size").isPresent() || object.find("LastModifiedTime").isPresent()) {
       throw S3Error.NOT_IMPLEMENTED.because("The only condition of a deletion is the ETag");
     }
@@ -74,10 +74,10 @@ record DeleteCalls(ObjectStore store) {
     Optional<String> versionId = object.find("VersionId").filter(id -> !id.isEmpty());
     Condition condition = object.find("ETag").map(S3Headers::ifMatch).orElse(Condition.NONE);
     try {
-      return Optional.of(new VersionDeletion(new Deletion(access.writableObject(key), condition),
+      return Optional.of(new VersionDeletion(new Deletion(request.access().writableObject(key), condition),
           versionId.map(S3Names::version)));
     } catch (S3Exception refused) {
-      addError(result, key, versionId, refused);
+      addError(request, result, key, versionId, refused);
       return Optional.empty();
     }
   }
@@ -89,7 +89,8 @@ record DeleteCalls(ObjectStore store) {
         : name + " does not meet the request's condition");
   }
 
-  private static void addError(XmlWriter result, String key, Optional<?> versionId, S3Exception refusal) {
+  private static void addError(S3Request request, XmlWriter result, String key, Optional<?> versionId, S3Exception refusal) {
+    request.refusals().onError(refusal);
     refusal.addTo(result.begin("Error").add("Key", key).addIfPresent("VersionId", versionId)).end();
   }
 }

@@ -5,6 +5,7 @@ import io.flotilla.files.namespace.Refusal;
 import io.flotilla.s3.transport.Exchange;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
+import io.flotilla.traffic.Refusal.Kind;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -55,7 +56,8 @@ final class HostNames {
             ? request.access().denial("read", request.target().bucket(), request.target().key())
             : S3Error.INVALID_REQUEST.because(("The host name %s begins with a bucket's name. Set %s.domain to %s if it means that "
                 + "bucket, or to %s if the bucket is in the path")
-                    .formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
+                    .formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host))
+                .as(Kind.UNSUPPORTED).decidedBy(S3Settings.BLOCK + ".domain");
       }
     }
   }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The listings of a bucket. They differ mostly in how a page names the next one. */
-record ListCalls(ObjectStore store) {
+record ListCalls(ObjectStore store, OpaqueIds ids) {
   XmlWriter withMarker(S3Request request) {
     Question question = Question.of(request, "max-keys", request.parameter("marker"));
     NamespaceReply.ObjectPage page = request.access().list(question.listing, store);
@@ -46,13 +46,14 @@ record ListCalls(ObjectStore store) {
     return question.end(xml, page.commonPrefixes());
   }
 
-  private static String tokenOf(String key) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
+  private String tokenOf(String key) {
+    return ids.textOf(Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8)));
   }
 
   private static String keyOf(String token) {
     try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(token))).toString();
+      byte[] key = Base64.getUrlDecoder().decode(OpaqueIds.withoutPrefix(token));
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(key)).toString();
     } catch (IllegalArgumentException | CharacterCodingException _) {
       throw S3Error.INVALID_ARGUMENT.forValue("continuation-token", token, "the NextContinuationToken of a page");
     }
@@ -91,15 +92,15 @@ record ListCalls(ObjectStore store) {
     Question question = Question.of(request, "max-uploads", request.parameter("key-marker"));
     String idMarker = request.parameter("upload-id-marker");
     NamespaceReply.UploadPage page = store.listUploads(question.listing,
-        idMarker.isEmpty() ? Optional.empty() : Optional.of(Digits.require("upload-id-marker", idMarker)));
+        idMarker.isEmpty() ? Optional.empty() : Optional.of(Digits.require("upload-id-marker", OpaqueIds.withoutPrefix(idMarker))));
     XmlWriter xml = question.echo(XmlWriter.of("ListMultipartUploadsResult").add("Bucket", question.listing.bucket()))
         .add("MaxUploads", question.listing.maxItems()).add("IsTruncated", page.next().isPresent())
         .add("KeyMarker", question.encode(question.listing.after())).add("UploadIdMarker", idMarker);
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
-        .add("NextUploadIdMarker", page.uploads().isEmpty() ? "" : page.uploads().getLast().id()));
+        .add("NextUploadIdMarker", page.uploads().isEmpty() ? "" : ids.textOf(page.uploads().getLast().id())));
     for (NamespaceReply.UploadInfo upload : page.uploads()) {
-      xml.begin("Upload").add("Key", question.encode(upload.key())).add("UploadId", upload.id());
+      xml.begin("Upload").add("Key", question.encode(upload.key())).add("UploadId", ids.textOf(upload.id()));
       Elements.addUploadFacts(xml).add("Initiated", Elements.time(upload.createdMillis())).end();
     }
     return question.end(xml, page.commonPrefixes());

@@ -6,6 +6,7 @@ import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.port.ResponseHead;
+import io.flotilla.s3.documents.TagDocument;
 import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.ReadConditions;
@@ -35,6 +36,7 @@ record ReadCalls(ObjectStore store) {
     }
     Optional<ByteRange> wanted = part.isEmpty() ? rangeOf(request, info) : rangeOfPart(request, part.get(), found);
     TraitHeaders.addTo(reply, found);
+    maybeAddTags(request, reply, found);
     if (part.isPresent() && found.parts().count() > 0) {
       reply.add("x-amz-mp-parts-count", found.parts().count());
     }
@@ -48,6 +50,14 @@ record ReadCalls(ObjectStore store) {
       try (ObjectStream bytes = store.read(found.found(), range.first(), range.length())) {
         bytes.transferTo(body);
       }
+    }
+  }
+
+  /** MinIO's client asks so when it copies an object. A policy does not make the tags public. */
+  private static void maybeAddTags(S3Request request, S3Reply reply, NamespaceReply.FoundVersion found) {
+    boolean areWanted = request.headers().get(WriteCalls.TAG_DIRECTIVE).filter("ACCESS"::equalsIgnoreCase).isPresent();
+    if (areWanted && request.access().permissions().mayRead(request.target().bucket(), request.target().key())) {
+      reply.add(TraitHeaders.TAGS, TagDocument.toHeader(found.traits().tags()));
     }
   }
 

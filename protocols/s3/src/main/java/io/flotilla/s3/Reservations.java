@@ -2,12 +2,14 @@ package io.flotilla.s3;
 
 import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.node.FileSettings;
 import io.flotilla.port.budget.BlockingShare;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.Share;
 import io.flotilla.port.budget.User;
 import io.flotilla.s3.transport.ClientWaits;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.traffic.Refusal.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +24,7 @@ final class Reservations implements ClientWaits, AutoCloseable {
   /** The tree of a document and the answer to it take several times its size. */
   private static final int HEAP_PER_XML_BYTE = 8;
   private static final int READ_BYTES = 8 * 1024;
+  private static final String BUFFER_SIZE = FileSettings.BLOCK + ".buffer-size";
 
   private final S3Budgets budgets;
   private final Runnable disconnect;
@@ -45,7 +48,7 @@ final class Reservations implements ClientWaits, AutoCloseable {
     byte[] piece = new byte[READ_BYTES];
     for (int count = body.read(piece); count >= 0; count = body.read(piece)) {
       long bytes = (long) document.size() + count;
-      throwUnless(arrived.growTo(bytes, Math.max(bytes, length)), "XML bodies");
+      throwUnless(arrived.growTo(bytes, Math.max(bytes, length)), budgets.arriving(), "XML bodies");
       document.write(piece, 0, count);
     }
     reserveDocument(HEAP_PER_XML_BYTE * length);
@@ -81,7 +84,7 @@ final class Reservations implements ClientWaits, AutoCloseable {
   }
 
   private void reserve(FairBudget budget, long amount, String what) {
-    throwUnless(newShare(budget).growTo(amount, amount), what);
+    throwUnless(newShare(budget).growTo(amount, amount), budget, what);
   }
 
   private BlockingShare newShare(FairBudget budget) {
@@ -89,9 +92,11 @@ final class Reservations implements ClientWaits, AutoCloseable {
     return new BlockingShare(shares.getLast(), budgets.maxWait());
   }
 
-  private static void throwUnless(boolean hasRoom, String what) {
+  private void throwUnless(boolean hasRoom, FairBudget budget, String what) {
     if (!hasRoom) {
-      throw S3Error.SLOW_DOWN.because("overloaded: too many " + what + " in progress");
+      boolean dependsOnBuffers = budget.equals(budgets.buffers()) || budget.equals(budgets.copies());
+      throw S3Error.SLOW_DOWN.because("overloaded: too many " + what + " in progress")
+          .as(Kind.LIMIT).decidedBy(dependsOnBuffers ? BUFFER_SIZE : "");
     }
   }
 

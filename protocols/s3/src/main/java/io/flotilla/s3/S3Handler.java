@@ -12,10 +12,14 @@ import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.text.Printable;
+import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.Refusal.Kind;
 import io.flotilla.traffic.RequestListener;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -28,6 +32,7 @@ final class S3Handler implements BlockingServer.Handler {
 
   private final Signatures signatures = new Signatures();
   private final S3Budgets budgets;
+  private final ObjectStore store;
   private final Calls calls;
   private final HostNames hosts;
   private final CrossOrigin crossOrigin;
@@ -36,10 +41,11 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
   private final RequestListener requests;
 
-  S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events, RequestListener requests) {
+  S3Handler(ObjectStore store, String domain, OpaqueIds ids, S3Keys keys, S3Events events, RequestListener requests) {
     this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
         S3Budgets.USUAL_WAIT, System::nanoTime);
-    this.calls = new Calls(store);
+    this.store = store;
+    this.calls = new Calls(store, ids);
     this.hosts = new HostNames(domain, store);
     this.crossOrigin = new CrossOrigin(store);
     this.forms = new FormCall(store);
@@ -50,13 +56,25 @@ final class S3Handler implements BlockingServer.Handler {
 
   static void throwUnlessPlaceFor(String user, Exchange exchange) {
     if (!exchange.maybeTakePlace(user)) {
-      throw S3Error.SLOW_DOWN.because("overloaded: the limit of connections is reached");
+      throw S3Error.SLOW_DOWN.because("overloaded: the limit of connections is reached")
+          .as(Kind.LIMIT).decidedBy(S3Settings.MAX_CONNECTIONS);
     }
   }
 
   @Override
   public void handle(Exchange exchange) throws IOException {
     new Run(exchange).run();
+  }
+
+  @Override
+  public void onHeadTimedOut(ClientAddress client) {
+    new RefusalReport(requests, client).onTimedOut("The client stopped sending within the request's headers");
+  }
+
+  private static S3Exception unknownCall(String method, S3Target target) {
+    List<String> parameters = target.query().keySet().stream().filter(name -> !S3Call.selectsNothing(name)).sorted().toList();
+    return S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s with the parameters %s for %s"
+        .formatted(method, parameters, target.rawPath()));
   }
 
   private S3Target targetOf(Exchange exchange) {
@@ -83,6 +101,7 @@ final class S3Handler implements BlockingServer.Handler {
     private final S3Reply reply;
     private final Reservations memory;
     private final RequestReport report;
+    private final RefusalReport refusals;
     private String title = "Unknown";
     private String resource = "";
     private String name = "";
@@ -93,7 +112,11 @@ final class S3Handler implements BlockingServer.Handler {
     Run(Exchange exchange) {
       this.exchange = exchange;
       reply = new S3Reply(exchange);
-      memory = new Reservations(budgets, exchange::disconnect);
+      refusals = new RefusalReport(requests, exchange.client());
+      memory = new Reservations(budgets, () -> {
+        refusals.onStalled();
+        exchange.disconnect();
+      });
       report = new RequestReport(requests, exchange, memory, System::nanoTime);
       exchange.reportTo(report);
     }
@@ -104,6 +127,9 @@ final class S3Handler implements BlockingServer.Handler {
         serve(targetOf(exchange));
       } catch (S3Exception refusal) {
         refuse(refusal);
+      } catch (SocketTimeoutException silence) {
+        refusals.onTimedOut("The client stopped reading the response");
+        throw silence;
       } catch (CancellationException _) {
         refuse(S3Error.SLOW_DOWN.because("The node is stopping"));
       } catch (RuntimeException bug) {
@@ -122,6 +148,7 @@ final class S3Handler implements BlockingServer.Handler {
       title = call.map(S3Call::title).orElse(title);
       report.onCall(title, target);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
+      store.awaitStart();
       try {
         serve(call, target, headers);
       } catch (S3Exception refusal) {
@@ -153,8 +180,7 @@ final class S3Handler implements BlockingServer.Handler {
       boolean createsBucket = call.equals(Optional.of(S3Call.CREATE_BUCKET));
       hosts.refuseIfAmbiguous(exchange, request, createsBucket);
       call.ifPresent(known -> AcceptedHeaders.check(known, request.headers()));
-      calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
-          .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+      calls.serve(call.orElseThrow(() -> unknownCall(exchange.method(), target)), request, reply);
       if (createsBucket) {
         hosts.forget(target.bucket());
       }
@@ -163,22 +189,25 @@ final class S3Handler implements BlockingServer.Handler {
     private S3Request anonymous(S3Target target, S3Headers headers) {
       RequestAccess access = new RequestAccess("", new S3Permissions(Permissions.NONE), target, this::audit);
       S3Body body = new S3Body(exchange, headers, Authorization.UNSIGNED_PAYLOAD, Optional.empty(), memory);
-      return new S3Request(exchange.origin(), target, headers, access, body, memory);
+      return new S3Request(exchange.origin(), target, headers, access, body, memory, refusals);
     }
 
     private S3Request authenticate(S3Target target, S3Headers headers) {
       Authorization authorization = Authorization.of(target, exchange.headers());
+      refusals.onClaimed(authorization.accessKeyId());
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
       SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
+      RequestAccess access = accessOf(target, authorization, key);
       throwUnlessPlaceFor(key.name(), exchange);
       S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), Optional.of(chain), memory);
-      return new S3Request(exchange.origin(), target, headers, accessOf(target, authorization, key), body, memory);
+      return new S3Request(exchange.origin(), target, headers, access, body, memory, refusals);
     }
 
     private RequestAccess admit(S3Target target, Map<String, String> form) {
       report.onKey(target.bucket(), form.getOrDefault("key", ""));
       Authorization authorization = Authorization.ofForm(form);
+      refusals.onClaimed(authorization.accessKeyId());
       S3Keys.Key key = keyOf(authorization);
       signatures.verifyPolicy(form.get("policy"), authorization, key.secret());
       return accessOf(target, authorization, key);
@@ -188,11 +217,13 @@ final class S3Handler implements BlockingServer.Handler {
       name = key.name();
       memory.logIn(name);
       report.onIdentified(name);
+      refusals.onIdentified(name);
       accessKeyId = authorization.accessKeyId();
       return new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
     }
 
     private void refuse(S3Exception refusal) throws IOException {
+      refusals.onError(refusal);
       // RequestAccess reports its denials with the resource that they concern.
       if (refusal.error().status() == S3Error.ACCESS_DENIED.status() && !isAudited) {
         audit(resource, refusal.error());

@@ -34,12 +34,15 @@ final class S3Headers {
   static final List<String> STANDARD =
       List.of("content-type", CONTENT_ENCODING, "content-language", "content-disposition", "cache-control", "expires");
 
+  /** Version 2 of AWS's SDK for JavaScript puts these into the query of a presigned URL. */
+  private static final List<String> STANDARD_IN_QUERY = List.of("Content-Type", "Cache-Control", "Content-MD5");
+
   private final HttpHeaders headers;
   private final Map<String, String> amz = new HashMap<>();
 
   /** Some SDKs move the {@code x-amz-} headers of a presigned URL into its query. */
   S3Headers(HttpHeaders headers, Map<String, String> query) {
-    this.headers = headers;
+    this.headers = withStandardOf(query, headers);
     headers.forEach(header -> {
       if (isAmz(header.getKey())) {
         amz.merge(header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (first, second) -> first + "," + second);
@@ -50,6 +53,17 @@ final class S3Headers {
         amz.putIfAbsent(UriCoding.encode(name).toLowerCase(Locale.ROOT), valueOf(name, value));
       }
     });
+  }
+
+  /** The query's value wins, because it is signed. */
+  private static HttpHeaders withStandardOf(Map<String, String> query, HttpHeaders headers) {
+    HttpHeaders all = headers;
+    for (String name : STANDARD_IN_QUERY) {
+      if (query.containsKey(name)) {
+        all = all.copy().set(name, valueOf(name, query.get(name)).strip());
+      }
+    }
+    return all;
   }
 
   private static boolean isAmz(String name) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,14 +25,14 @@ public final class S3Port implements Service {
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
   public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, RequestListener requests,
-      BooleanSupplier admitsClients) {
+      BooleanSupplier admitsClients, IntSupplier folderLevel) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS,
         open -> settings.connections().holdUpTo(open) + SPARE_CONNECTIONS, System::nanoTime);
     ConnectionPlaces places = new ConnectionPlaces(S3Settings.MAX_CONNECTIONS, settings.connections());
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
           places, settings.withLargeBuffers(), settings.silenceTimeout(),
-          new S3Handler(store, settings.domain(), keys, events, requests), admitsClients);
+          new S3Handler(store, settings.domain(), new OpaqueIds(folderLevel), keys, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

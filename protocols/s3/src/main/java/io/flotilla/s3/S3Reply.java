@@ -25,9 +25,11 @@ final class S3Reply {
   static final int NO_CONTENT = 204;
   static final int PARTIAL_CONTENT = 206;
   static final int NOT_MODIFIED = 304;
+  /** A request id then begins with a letter, so that no client reads it as a number. */
+  private static final long LEADING_LETTER = 0xCL << 60;
 
   private final Exchange exchange;
-  private final String requestId = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+  private final String requestId = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong() | LEADING_LETTER);
   private final Map<String, String> added = new LinkedHashMap<>();
 
   S3Reply(Exchange exchange) {

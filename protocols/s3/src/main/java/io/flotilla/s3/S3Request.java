@@ -13,7 +13,8 @@ import java.util.Optional;
  * A request whose signature is right, or a read without one. {@code origin} is the URL of the port, as the client knows
  * it.
  */
-record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, Reservations memory) {
+record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, Reservations memory,
+    RefusalReport refusals) {
   /** An entry of a listing is in the heap as a record, as text and as bytes. */
   private static final int BYTES_PER_ENTRY = 4096;
 

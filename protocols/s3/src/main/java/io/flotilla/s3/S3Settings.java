@@ -30,6 +30,7 @@ public record S3Settings(String host, int port, Quota connections, int withLarge
   public static final String BLOCK = "flotilla.files.s3";
 
   static final String MAX_CONNECTIONS = BLOCK + ".max-connections";
+  static final String SILENCE_TIMEOUT = BLOCK + ".silence-timeout";
 
   private static final String ENABLED = "flotilla.files.enabled";
   private static final Pattern DOMAIN = Pattern.compile("(([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*)?");

@@ -33,9 +33,7 @@ final class TraitHeaders {
 
   /** What a write gives its new version. */
   static Traits ofWrite(S3Headers headers, ObjectName name, ObjectStore store) {
-    if (headers.get(ACL).filter(PUBLIC_READ::equalsIgnoreCase).isPresent()) {
-      requirePublic(name, store);
-    }
+    checkAcl(headers, name, store);
     if (headers.get(MODE).isPresent() != headers.get(UNTIL).isPresent()) {
       throw S3Error.INVALID_ARGUMENT.because("%s and %s must be sent together".formatted(MODE, UNTIL))
           .with("ArgumentName", MODE);
@@ -48,6 +46,12 @@ final class TraitHeaders {
   }
 
   /** The header is accepted only where it is true anyway. So no header opens anything. */
+  static void checkAcl(S3Headers headers, ObjectName name, ObjectStore store) {
+    if (headers.get(ACL).filter(PUBLIC_READ::equalsIgnoreCase).isPresent()) {
+      requirePublic(name, store);
+    }
+  }
+
   private static void requirePublic(ObjectName name, ObjectStore store) {
     if (store.settings().find(name.bucket(), BucketSetting.SettingKind.PUBLIC_ACCESS, PublicAccess.class)
         .filter(access -> access.mayRead(name.key())).isEmpty()) {

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The calls of one multipart upload. All of them need the permission to write its key. */
-record UploadCalls(ObjectStore store) {
+record UploadCalls(ObjectStore store, OpaqueIds ids) {
   static final int MAX_PARTS = 10_000;
 
   XmlWriter create(S3Request request, S3Reply reply) {
@@ -41,7 +41,7 @@ record UploadCalls(ObjectStore store) {
       reply.add(AcceptedHeaders.ALGORITHM, choice.algorithm());
       reply.add(PartChecksums.TYPE, PartChecksums.typeOf(choice.isComposite()));
     });
-    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", id);
+    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", ids.textOf(id));
   }
 
   void putPart(S3Request request, S3Reply reply) throws IOException {
@@ -79,7 +79,7 @@ record UploadCalls(ObjectStore store) {
     int after = marker.isEmpty() ? 0 : Math.clamp(Digits.require("part-number-marker", marker), 0, MAX_PARTS);
     int size = request.reservePage("max-parts", Listing.MAX_ITEMS);
     NamespaceReply.PartPage page = store.listParts(name, idOf(request), after, size);
-    XmlWriter xml = Elements.addUploadFacts(resultOf("ListPartsResult", name).add("UploadId", idOf(request)))
+    XmlWriter xml = Elements.addUploadFacts(resultOf("ListPartsResult", name).add("UploadId", request.parameter("uploadId")))
         .add("PartNumberMarker", after).add("NextPartNumberMarker", page.parts().isEmpty() ? after : page.parts().getLast().number())
         .add("MaxParts", size).add("IsTruncated", page.hasMore() && size > 0);
     store.traitsOfUpload(name, idOf(request)).checksum().ifPresent(choice ->
@@ -168,7 +168,7 @@ record UploadCalls(ObjectStore store) {
   }
 
   private static long idOf(S3Request request) {
-    long id = Digits.parse(request.parameter("uploadId"));
+    long id = Digits.parse(OpaqueIds.withoutPrefix(request.parameter("uploadId")));
     if (id == Digits.MALFORMED) {
       throw S3Error.NO_SUCH_UPLOAD.forValue("uploadId", request.parameter("uploadId"), "the id of an upload");
     }

@@ -3,7 +3,8 @@
  *
  * <ol>
  *   <li>{@link io.flotilla.s3.S3Port} starts the server of the package {@code transport}.
- *   <li>{@code S3Handler} checks the signature, and turns each failure into an error response.
+ *   <li>{@code S3Handler} checks the signature, and turns each failure into an error response. {@code RefusalReport}
+ *       decides which of them the node logs.
  *   <li>{@code S3Call} says which call a request is, {@code AcceptedHeaders} which headers it may have, and
  *       {@code Calls} which method serves it.
  *   <li>These methods get names only from {@code RequestAccess}, which first asks {@link io.flotilla.s3.S3Permissions}.

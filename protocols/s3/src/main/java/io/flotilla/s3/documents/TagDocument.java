@@ -4,9 +4,11 @@ import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.traffic.Refusal.Kind;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Tags, as {@code <Tagging>} and as the header {@code x-amz-tagging}. */
 public final class TagDocument {
@@ -41,13 +43,19 @@ public final class TagDocument {
     return tags;
   }
 
+  /** The reverse of {@link #ofHeader}. */
+  public static String toHeader(SortedMap<String, String> tags) {
+    return tags.entrySet().stream().map(tag -> UriCoding.encode(tag.getKey()) + "=" + UriCoding.encode(tag.getValue()))
+        .collect(Collectors.joining("&"));
+  }
+
   private static void add(SortedMap<String, String> tags, String key, String value, int most) {
     if (key.isEmpty() || key.length() > MAX_KEY_LENGTH || key.startsWith("aws:")) {
       throw S3Error.INVALID_TAG.forValue("key of a tag", key,
           "1 to %d characters, and not begin with aws:".formatted(MAX_KEY_LENGTH));
     }
     if (value.length() > MAX_VALUE_LENGTH) {
-      throw S3Error.INVALID_TAG.forValue("length of the tag " + key, value.length(), "at most " + MAX_VALUE_LENGTH);
+      throw S3Error.INVALID_TAG.forValue("length of the tag " + key, value.length(), "at most " + MAX_VALUE_LENGTH).as(Kind.LIMIT);
     }
     if ((key + value).chars().anyMatch(c -> Character.isISOControl(c) || c >= '\uFFFE')) {
       throw S3Error.INVALID_TAG.because("The tag %s must be free of control characters".formatted(key));
@@ -56,7 +64,7 @@ public final class TagDocument {
       throw S3Error.INVALID_TAG.because("The tag %s must be given only once".formatted(key));
     }
     if (tags.size() > most) {
-      throw S3Error.INVALID_TAG.because("There may be at most %d tags".formatted(most));
+      throw S3Error.INVALID_TAG.because("There may be at most %d tags".formatted(most)).as(Kind.LIMIT);
     }
   }
 

@@ -93,7 +93,8 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
     for (FieldCondition condition : conditions) {
       if (!condition.holdsFor(fields.getOrDefault(condition.field, ""))) {
         throw refusal("Policy Condition failed: [\"%s\", \"$%s\", \"%s\"]"
-            .formatted(condition.isPrefix ? "starts-with" : "eq", condition.field, condition.text));
+            .formatted(condition.isPrefix ? "starts-with" : "eq", condition.field, condition.text))
+            .loggedAs("The field %s does not meet the form's policy".formatted(condition.field));
       }
     }
     Set<String> covered = conditions.stream().map(FieldCondition::field).collect(Collectors.toSet());

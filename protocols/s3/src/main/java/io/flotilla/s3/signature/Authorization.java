@@ -5,6 +5,7 @@ import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
+import io.flotilla.traffic.Refusal.Kind;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,7 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
     boolean isPresigned = target.query().containsKey("X-Amz-Algorithm");
     if (header != null && isPresigned) {
       throw S3Error.INVALID_ARGUMENT.because("A request must be signed either in its header or in its query, but not in both")
-          .with("ArgumentName", "Authorization");
+          .with("ArgumentName", "Authorization").as(Kind.CREDENTIALS);
     }
     if (header == null && !isPresigned) {
       throw target.query().containsKey("AWSAccessKeyId") ? otherAlgorithm()
@@ -82,7 +83,8 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
     }
     String payloadHash = headers.get(CONTENT_SHA256);
     if (payloadHash == null) {
-      throw S3Error.INVALID_REQUEST.because("The header " + CONTENT_SHA256 + " is missing. It may be " + UNSIGNED_PAYLOAD);
+      throw S3Error.INVALID_REQUEST.because("The header " + CONTENT_SHA256 + " is missing. It may be " + UNSIGNED_PAYLOAD)
+          .as(Kind.CREDENTIALS);
     }
     String timestamp = Optional.ofNullable(headers.get("x-amz-date"))
         .or(() -> S3Dates.ofHeader(headers.get("date", "")).map(S3Dates::forSignature))
@@ -107,7 +109,7 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
   private static S3Exception otherAlgorithm() {
     return S3Error.INVALID_REQUEST
         .because("The authorization mechanism you have provided is not supported. Please use " + ALGORITHM + ".")
-        .with("Hint", "In boto3, create the client with config=Config(signature_version='s3v4')");
+        .with("Hint", "In boto3, create the client with config=Config(signature_version='s3v4')").as(Kind.UNSUPPORTED);
   }
 
   /** Refuses a request that is too old or too new. Otherwise a recorded request could be repeated forever. */
@@ -131,7 +133,7 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
     String get(String name) {
       String value = values.get(prefix + name);
       if (value == null) {
-        throw error.because("The signature lacks its field " + prefix + name);
+        throw error.because("The signature lacks its field " + prefix + name).as(Kind.CREDENTIALS);
       }
       return value;
     }
@@ -141,7 +143,7 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
       String[] parts = credential.split("/", 4);
       boolean hasForm = credential.length() <= MAX_CREDENTIAL_LENGTH && parts.length == 4 && parts[3].equals("s3/aws4_request");
       if (!hasForm || parts[1].length() != DATE_LENGTH || !timestamp.startsWith(parts[1])) {
-        throw error.because("The credential must be KEY/YYYYMMDD/REGION/s3/aws4_request, with the day of x-amz-date");
+        throw error.because("The credential must be KEY/YYYYMMDD/REGION/s3/aws4_request, with the day of x-amz-date").as(Kind.CREDENTIALS);
       }
       return new Authorization(parts[0], credential.substring(parts[0].length() + 1), timestamp, get("SignedHeaders"),
           get("Signature"), payloadHash, lifetime);

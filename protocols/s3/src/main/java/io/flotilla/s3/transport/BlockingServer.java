@@ -7,6 +7,7 @@ import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.ClientAddress;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -36,6 +37,9 @@ public final class BlockingServer {
   public interface Handler {
     /** If this throws, or leaves the response incomplete, the connection is closed. */
     void handle(Exchange exchange) throws IOException;
+
+    /** The connection is closed, because a request has begun but its head is late. An idle connection is not reported. */
+    default void onHeadTimedOut(ClientAddress client) {}
   }
 
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();

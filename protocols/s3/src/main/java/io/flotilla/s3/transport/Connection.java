@@ -4,8 +4,10 @@ import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.Tenant;
+import io.netty.handler.codec.http.HttpRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -97,7 +99,7 @@ final class Connection {
 
   private void serve(RequestReader reader) throws IOException {
     while (!isStopping) {
-      Exchange exchange = new Exchange(this, reader.nextRequest(), reader, outbox);
+      Exchange exchange = new Exchange(this, nextRequest(reader), reader, outbox);
       isBusy = true;
       handler.handle(exchange);
       isBusy = false;
@@ -108,6 +110,18 @@ final class Connection {
         linger();
         return;
       }
+    }
+  }
+
+  private HttpRequest nextRequest(RequestReader reader) throws IOException {
+    long earlierBytes = reader.receivedBytes();
+    try {
+      return reader.nextRequest();
+    } catch (SocketTimeoutException silence) {
+      if (reader.receivedBytes() > earlierBytes) {
+        handler.onHeadTimedOut(client);
+      }
+      throw silence;
     }
   }
 

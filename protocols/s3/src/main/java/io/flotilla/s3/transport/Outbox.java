@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -133,10 +134,11 @@ final class Outbox extends OutputStream implements DirectOutput {
     }
   }
 
-  /** Waits until the kernel has taken all full buffers. */
+  /** Waits until the kernel has taken all full buffers. Throws a {@link SocketTimeoutException} if that takes too long. */
   void awaitSent() throws IOException {
     if (!tryAwaitSent()) {
-      throw new IOException("the client reads no more", lastWrite.cause());
+      throw lastWrite.isDone() ? new IOException("the client reads no more", lastWrite.cause())
+          : new SocketTimeoutException("the client reads no more");
     }
   }
 

@@ -27,6 +27,7 @@ final class RequestReader implements AutoCloseable {
   private ByteBuf content = Unpooled.EMPTY_BUFFER;
   private boolean isLastContent;
   private long bodyBytes;
+  private long receivedBytes;
 
   RequestReader(Inbox inbox, long silenceNanos) {
     this.inbox = inbox;
@@ -44,6 +45,11 @@ final class RequestReader implements AutoCloseable {
   /** Of all requests of the connection. */
   long bodyBytes() {
     return bodyBytes;
+  }
+
+  /** Of all requests of the connection, with their heads. */
+  long receivedBytes() {
+    return receivedBytes;
   }
 
   boolean isBodyRead() {
@@ -89,6 +95,7 @@ final class RequestReader implements AutoCloseable {
         decoder.shrink();
         waits.onWait();
         ByteBuf received = inbox.take(deadlineNanos);
+        receivedBytes += received.readableBytes();
         waits.onMoved(received.readableBytes());
         decoder.add(received);
       }

@@ -1,5 +1,6 @@
 package io.flotilla.s3.wire;
 
+import io.flotilla.traffic.Refusal.Kind;
 import java.util.Arrays;
 import java.util.List;
 
@@ -17,7 +18,8 @@ public final class Etags {
   public static List<String> listOf(String text) {
     String[] etags = text.split(",", MAX_LISTED + 1);
     if (etags.length > MAX_LISTED) {
-      throw S3Error.INVALID_ARGUMENT.because("A condition may have at most " + MAX_LISTED + " ETags").with("ArgumentName", "ETag");
+      throw S3Error.INVALID_ARGUMENT.because("A condition may have at most " + MAX_LISTED + " ETags").with("ArgumentName", "ETag")
+          .as(Kind.LIMIT);
     }
     return Arrays.stream(etags).map(Etags::unquote).toList();
   }

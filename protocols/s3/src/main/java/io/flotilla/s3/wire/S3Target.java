@@ -1,5 +1,6 @@
 package io.flotilla.s3.wire;
 
+import io.flotilla.traffic.Refusal.Kind;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
   private static Map<String, String> parseQuery(String text) {
     String[] pairs = text.replace('+', ' ').split("&", MAX_PARAMETERS + 1);
     if (pairs.length > MAX_PARAMETERS) {
-      throw S3Error.INVALID_URI.because("A query may have at most " + MAX_PARAMETERS + " parameters").with("URI", text);
+      throw S3Error.INVALID_URI.because("A query may have at most " + MAX_PARAMETERS + " parameters").with("URI", text).as(Kind.LIMIT);
     }
     Map<String, String> query = new HashMap<>();
     for (String pair : pairs) {

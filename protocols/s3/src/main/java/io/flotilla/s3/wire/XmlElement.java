@@ -1,5 +1,6 @@
 package io.flotilla.s3.wire;
 
+import io.flotilla.traffic.Refusal.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -51,7 +52,8 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
   public List<XmlElement> requireAll(String childName, int most) {
     List<XmlElement> found = all(childName);
     if (found.isEmpty() || found.size() > most) {
-      throw S3Error.MALFORMED_XML.forValue("number of elements " + childName, found.size(), "from 1 to " + most);
+      S3Exception refusal = S3Error.MALFORMED_XML.forValue("number of elements " + childName, found.size(), "from 1 to " + most);
+      throw found.isEmpty() ? refusal : refusal.as(Kind.LIMIT);
     }
     return found;
   }

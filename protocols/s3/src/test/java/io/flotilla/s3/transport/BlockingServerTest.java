@@ -9,11 +9,13 @@ import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.ClientAddress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -40,22 +43,31 @@ class BlockingServerTest {
 
   private final List<Socket> sockets = new ArrayList<>();
   private final CompletableFuture<IOException> failure = new CompletableFuture<>();
+  private final List<ClientAddress> lateHeads = new CopyOnWriteArrayList<>();
   private Optional<TlsFiles> tls = Optional.empty();
   private BlockingServer server;
 
   private void start(Duration silenceTimeout) throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls,
         new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Quota.Fixed(2)),
-        1, silenceTimeout, exchange -> {
-          try {
-            handle(exchange);
-          } catch (IOException e) {
-            failure.complete(e);
+        1, silenceTimeout, new BlockingServer.Handler() {
+          @Override
+          public void handle(Exchange exchange) {
+            try {
+              answer(exchange);
+            } catch (IOException e) {
+              failure.complete(e);
+            }
+          }
+
+          @Override
+          public void onHeadTimedOut(ClientAddress client) {
+            lateHeads.add(client);
           }
         }, () -> true);
   }
 
-  private static void handle(Exchange exchange) throws IOException {
+  private static void answer(Exchange exchange) throws IOException {
     boolean _ = exchange.maybeTakePlace("user");
     switch (exchange.malformation().isPresent() ? "/refuse" : exchange.target()) {
       case "/refuse" -> exchange.respond(new ResponseHead(400).with("Why", "a\r\nb"), "no".getBytes(UTF_8));
@@ -181,14 +193,18 @@ class BlockingServerTest {
     start(SHORT);
     connect("PUT " + path + " HTTP/1.1\nContent-Length: 2\n\na");
 
-    assertThat(failure.join()).hasMessageStartingWith(reason);
+    assertThat(failure.join()).isInstanceOf(SocketTimeoutException.class).hasMessageStartingWith(reason);
   }
 
   @Test
-  void anIncompleteHeadTimesOut() throws IOException {
+  void anIncompleteHeadTimesOutAndIsReportedUnlikeAnIdleConnection() throws IOException {
     start(SHORT);
+    Socket slow = connect("GET / HT");
+    ClientAddress address = ClientAddress.of(slow.getLocalSocketAddress());
 
-    assertThat(connect("GET / HT").getInputStream()).isEmpty();
+    assertThat(slow.getInputStream()).isEmpty();
+    assertThat(connect("").getInputStream()).isEmpty();
+    assertThat(lateHeads).containsExactly(address);
   }
 
   @Test
