@@ -108,9 +108,14 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
     this(kind, detail, outcome, members, retryAfterSeconds, allow, refusalOf(kind, detail));
   }
 
+  /** The replies of the services tell a missing level and an overload only by their text. */
   private static Optional<Refusal.Cause> refusalOf(Kind kind, String detail) {
-    boolean needsLevel = kind == Kind.CONFLICT && KnownTexts.asksForUpgrade(detail);
-    return (needsLevel ? Optional.of(Refusal.Kind.UNSUPPORTED) : kind.refusal()).map(as -> new Refusal.Cause(as, detail, ""));
+    Optional<Refusal.Kind> cause = switch (kind) {
+      case CONFLICT -> KnownTexts.asksForUpgrade(detail) ? Optional.of(Refusal.Kind.UNSUPPORTED) : Optional.empty();
+      case UNAVAILABLE -> KnownTexts.isOverload(detail) ? Optional.of(Refusal.Kind.LIMIT) : Optional.empty();
+      default -> kind.refusal();
+    };
+    return cause.map(as -> new Refusal.Cause(as, detail, ""));
   }
 
   /** A problem of a request that was not applied. */

@@ -21,6 +21,8 @@ public final class KnownTexts {
   public static final String CANNOT_READ = "the table cannot read the request: ";
   /** In the refusal of a feature that needs a higher level. */
   private static final String UPGRADE = "flotilla upgrade finish";
+  /** In the refusal of a request for which a limit of the load has no room. */
+  private static final String OVERLOADED = "overloaded: ";
 
   private KnownTexts() {}
 
@@ -47,6 +49,10 @@ public final class KnownTexts {
 
   public static boolean asksForUpgrade(String refusal) {
     return refusal.contains(UPGRADE);
+  }
+
+  public static boolean isOverload(String refusal) {
+    return refusal.contains(OVERLOADED);
   }
 
   public static boolean isAboveLevel(String refusal) {

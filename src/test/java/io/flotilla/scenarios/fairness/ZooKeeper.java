@@ -56,7 +56,7 @@ record ZooKeeper(int port) implements Protocol {
     return answer;
   }
 
-  private Socket session(Crowd crowd) throws IOException {
+  Socket session(Crowd crowd) throws IOException {
     Socket socket = crowd.connect(port);
     exchange(socket, frame(new ConnectRequest(0, 0, TIMEOUT_MILLIS, 0, new byte[16], false)));
     return socket;

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLException;
 /** Reports the connections that a port refuses before it has read a request. Thread-safe. */
 public final class RefusedConnections {
   /** For a port that has no clients, or that logs its refusals itself. */
-  static final RefusedConnections UNREPORTED = new RefusedConnections((_, _) -> { }, "");
+  public static final RefusedConnections UNREPORTED = new RefusedConnections((_, _) -> { }, "");
 
   private final BiConsumer<ClientAddress, Refusal.Cause> report;
   private final String tlsSetting;

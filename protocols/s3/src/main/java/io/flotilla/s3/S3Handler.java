@@ -3,6 +3,7 @@ package io.flotilla.s3;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.StoreException;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
 import io.flotilla.s3.signature.Signatures;
@@ -13,6 +14,7 @@ import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.text.Printable;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.Refusal.Kind;
 import io.flotilla.traffic.RequestListener;
 import io.netty.handler.codec.TooLongFrameException;
@@ -64,6 +66,11 @@ final class S3Handler implements BlockingServer.Handler {
   @Override
   public void handle(Exchange exchange) throws IOException {
     new Run(exchange).run();
+  }
+
+  @Override
+  public RefusedConnections refusedConnections() {
+    return RefusedConnections.of(ClientPort.S3, requests, "flotilla.http.tls");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.flotilla.s3.transport;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
@@ -40,6 +41,10 @@ public final class BlockingServer {
 
     /** The connection is closed, because a request has begun but its head is late. An idle connection is not reported. */
     default void onHeadTimedOut(ClientAddress client) {}
+
+    default RefusedConnections refusedConnections() {
+      return RefusedConnections.UNREPORTED;
+    }
   }
 
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -56,6 +61,11 @@ public final class BlockingServer {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
+      }
+
+      @Override
+      public RefusedConnections refusedConnections() {
+        return handler.refusedConnections();
       }
 
       @Override
