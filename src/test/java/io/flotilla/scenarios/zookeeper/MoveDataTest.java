@@ -66,6 +66,7 @@ class MoveDataTest {
     Map<String, Seen> original = fillRealZooKeeper();
     Map<String, Seen> saved;
     long lastZxid;
+    long lastSessionId;
     try (ZooKeeperCluster first = ZooKeeperCluster.start(folder.resolve("first"), 3, LocalCluster.PATIENT)) {
       leaveAnImportUnfinished(first.nodes());
       importAndCompare(first, original);
@@ -76,9 +77,10 @@ class MoveDataTest {
       assertThat(succeed(first.nodes(), "backup", "create", "all.gz").out()).contains("1 key", saved.size() + 1 + " znodes");
       assertThat(succeed(first.nodes(), "backup", "create", "--without-tree", "keys.gz").out()).doesNotContain("znodes");
       lastZxid = client.setData("/a", new byte[0], -1).getMzxid();
+      lastSessionId = client.getSessionId();
       client.close();
     }
-    restoreAndCompare(saved, lastZxid);
+    restoreAndCompare(saved, lastZxid, lastSessionId);
     refuseWhereTheTreeHasNoRoom();
   }
 
@@ -201,7 +203,7 @@ class MoveDataTest {
     assertThat(znodes.get("/ttl").kind()).isEqualTo(new ZnodeKind.Ttl(TTL_MILLIS));
   }
 
-  private void restoreAndCompare(Map<String, Seen> saved, long lastZxid) throws Exception {
+  private void restoreAndCompare(Map<String, Seen> saved, long lastZxid, long lastSessionId) throws Exception {
     try (ZooKeeperCluster second = ZooKeeperCluster.start(folder.resolve("second"), 1, LocalCluster.PATIENT)) {
       LocalCluster nodes = second.nodes();
       nodes.expect(200, "PUT", "/v1/kv/other", "value");
@@ -218,6 +220,7 @@ class MoveDataTest {
       ZooKeeper client = connect(second.connectionString());
       assertThat(read(client)).isEqualTo(saved);
       assertThat(client.setData("/a", new byte[0], -1).getMzxid()).isGreaterThan(lastZxid);
+      assertThat(client.getSessionId()).isGreaterThan(lastSessionId);
       client.close();
     }
   }

@@ -42,7 +42,7 @@ final class Transcript {
           case Line.Written(long zxid) -> writes.add(zxid);
           case Line.SessionId(long id) -> sessions.add(id);
           case Line.Time(long zxid, long millis) ->
-              assertThat(times.computeIfAbsent(zxid, _ -> millis)).as("the time of zxid %d in %s", zxid, line.shape())
+              assertThat(times.computeIfAbsent(zxid, _ -> millis)).as(() -> "the time of zxid " + zxid + " in " + line.shape())
                   .isEqualTo(millis);
           case Line.Reached _ -> {}
         }

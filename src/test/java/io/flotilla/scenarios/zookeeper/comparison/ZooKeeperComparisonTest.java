@@ -225,8 +225,24 @@ class ZooKeeperComparisonTest {
     }
   }
 
-  @ParameterizedTest
+  @Test
   @Order(8)
+  void multisOfManyOperationsGetTheSameBytes() throws Exception {
+    List<String> paths = IntStream.range(0, 10_500).mapToObj(number -> "/many/" + number).toList();
+    try (Comparison<RawDriver> both = raw("many operations")) {
+      both.take(driver -> driver.open(0));
+      both.send(0, Call.create("/many", CreateMode.PERSISTENT));
+      both.send(0, Call.multi(OpCode.multi, paths.stream().map(path -> Call.create(path, CreateMode.PERSISTENT)).toList()));
+      both.send(0, Call.multi(OpCode.multiRead,
+          paths.stream().map(path -> Call.of(OpCode.getData, new GetDataRequest(path, false))).toList()));
+      Call deletes = Call.multi(OpCode.multi, paths.stream().map(Call::delete).toList());
+      both.send(0, deletes, deletes, Call.delete("/many"));
+      both.finish(new Coverage());
+    }
+  }
+
+  @ParameterizedTest
+  @Order(9)
   @FieldSource("io.flotilla.scenarios.zookeeper.comparison.DifferenceExamples#ALL")
   void aListedDifferenceExists(Example example) throws Exception {
     String atZooKeeper = example.transcriptAt(zooKeeper);

@@ -61,6 +61,7 @@ class FullNodeTest {
       }
     });
 
+    node.awaitRefusal("setting=flotilla.zookeeper.max-connections");
     assertThat(node.metric("connections")).isLessThanOrEqualTo(5);
     assertThat(served.exists("/")).isZero();
   }

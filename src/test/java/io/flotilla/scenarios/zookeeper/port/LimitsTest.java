@@ -76,6 +76,17 @@ class LimitsTest {
   }
 
   @Test
+  void theLogNamesWhatTheSocketRefuses() throws Exception {
+    node.session().writeInt(2_000_000);
+    node.socket().write(new byte[] {0x16, 3, 1, 2});
+    node.ask("cons");
+
+    node.awaitRefusal("kind=limit", "address=127.0.0.1:", "2000000 bytes", "setting=flotilla.zookeeper.max-frame-size");
+    node.awaitRefusal("kind=unsupported", "uses TLS");
+    node.awaitRefusal("kind=unsupported", "word cons");
+  }
+
+  @Test
   void aCutHeaderOrHandshakeClosesTheSocket() throws Exception {
     for (RawClient client : List.of(node.socket(), node.session())) {
       node.expectClose("bad_frame", () -> {
@@ -154,11 +165,10 @@ class LimitsTest {
   }
 
   @Test
-  void aMultiHasAtMostTenThousandOperations() throws IOException {
+  void onlyTheFrameLimitsTheOperationsOfAMulti() throws IOException {
     RawClient client = node.session();
 
-    assertThat(client.call(OpCode.multi, checks(10_000))).isZero();
-    assertThat(client.call(OpCode.multi, checks(10_001))).isEqualTo(-8);
+    assertThat(client.call(OpCode.multi, checks(58_000))).isZero();
   }
 
   private static Record[] checks(int count) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A cluster of one node with 256 MiB, and the raw clients that a test has connected to it. */
 final class OneNode implements AutoCloseable {
@@ -78,6 +79,12 @@ final class OneNode implements AutoCloseable {
 
   String log() throws IOException {
     return Files.readString(cluster.nodes().folder().resolve("logs/n1.log"));
+  }
+
+  /** Waits until the node has logged a refusal with all these texts. */
+  void awaitRefusal(String... texts) {
+    Await.until("a refusal with " + List.of(texts), () -> log().lines()
+        .anyMatch(line -> line.contains("refused: port=zookeeper") && Stream.of(texts).allMatch(line::contains)));
   }
 
   /** Closes the clients, and waits until the node has given back all their memory. */

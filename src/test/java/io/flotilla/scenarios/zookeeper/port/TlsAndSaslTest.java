@@ -112,6 +112,7 @@ class TlsAndSaslTest {
 
       assertThatThrownBy(() -> client.exists("/", false)).isInstanceOf(KeeperException.SessionClosedRequireAuthException.class);
     });
+    node.awaitRefusal("alice", "only a digest");
   }
 
   @Test
@@ -126,6 +127,7 @@ class TlsAndSaslTest {
 
       Await.until("the client gives up", () -> client.getState() == ZooKeeper.States.AUTH_FAILED);
     });
+    node.awaitRefusal("alice", "password is wrong");
   }
 
   @Test

@@ -40,6 +40,7 @@ public interface ClientSocket {
 
     record Authenticated(byte[] token, String name) implements SaslStep {}
 
-    record Failed() implements SaslStep {}
+    /** {@code claimedUser} is empty if the client has not named one. */
+    record Failed(String claimedUser, RefusalCause cause) implements SaslStep {}
   }
 }

@@ -31,5 +31,7 @@ public enum CloseReason {
   IMPORTING,
   NODE_STOPPING,
   /** A request batch has waited too long for admission. Neither it nor any later request was applied. */
-  THROTTLED
+  THROTTLED,
+  /** The answer to a {@code multiRead} would exceed the limit. */
+  RESPONSE_TOO_LARGE
 }

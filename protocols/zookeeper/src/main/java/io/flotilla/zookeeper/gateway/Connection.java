@@ -77,11 +77,14 @@ final class Connection {
     int timeoutMillis = gateway.settings.timeoutMillisFor(handshake.timeoutMillis());
     timeout = Duration.ofMillis(timeoutMillis);
     var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, gateway.random.nextLong(), handshake.lastZxidSeen());
-    TreeCommand command =
-        isNew ? new TreeCommand.Open(login, gateway.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
     Attempt attempt = new Attempt(handshake, frameBytes, password, gateway.nanos());
     phase = new Attaching(new ArrayList<>(), attempt);
-    gateway.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
+    HandshakeCall call = new HandshakeCall(gateway, patience(), outcome -> onAttachOutcome(attempt, outcome));
+    if (isNew) {
+      call.open(new TreeCommand.Open(login, gateway.settings.maxSessions()));
+    } else {
+      call.attach(new TreeCommand.Attach(handshake.sessionId(), login));
+    }
   }
 
   private record Attempt(Handshake handshake, int frameBytes, byte[] password, long sentNanos) {}
@@ -125,8 +128,12 @@ final class Connection {
     if (frame.length < Frames.REQUEST_HEADER_BYTES) {
       close(CloseReason.BAD_FRAME);
     } else {
-      batches.add(Waiting.parse(frame, gateway.nanos()));
+      batches.add(parse(frame));
     }
+  }
+
+  private Waiting parse(byte[] frame) {
+    return Waiting.parse(frame, gateway.level.getAsInt(), gateway.nanos());
   }
 
   /** While the socket does not read, the client's pings cannot arrive. An answered request batch then stands in for them. */
@@ -193,6 +200,7 @@ final class Connection {
     } else if (serving.batches().isOverdue(nowNanos) || isSessionInDanger(serving)) {
       close(CloseReason.NO_ANSWER);
     } else if (nowNanos - serving.attachedNanos() > AUTHENTICATION_NANOS && !credentials.isAdmitted()) {
+      reports.onRefused(credentials.whyNotAdmitted());
       close(CloseReason.NOT_AUTHENTICATED);
     }
   }
@@ -215,6 +223,7 @@ final class Connection {
 
   void close(CloseReason reason) {
     if (isOpen()) {
+      RefusalCause.of(reason).ifPresent(reports::onRefused);
       release(reason);
       socket.close(reason);
     }
@@ -228,7 +237,7 @@ final class Connection {
     if (phase instanceof Attaching(var earlyFrames, var attempt)) {
       reports.onHandshakeEnded(attempt.frameBytes(), 0, reason.name(), attempt.sentNanos());
       earlyFrames.stream().filter(frame -> frame.length >= Frames.REQUEST_HEADER_BYTES)
-          .forEach(frame -> reports.onDropped(Waiting.parse(frame, gateway.nanos()), reason));
+          .forEach(frame -> reports.onDropped(parse(frame), reason));
     }
     serving().ifPresent(serving -> serving.batches().release(reason));
     phase = new Closed();

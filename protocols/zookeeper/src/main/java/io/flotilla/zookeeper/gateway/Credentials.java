@@ -1,6 +1,8 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.Refusal;
+import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
 import io.flotilla.zookeeper.tree.Caller;
 import io.flotilla.zookeeper.wire.Identity;
@@ -11,7 +13,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.SetSASLResponse;
 
@@ -19,10 +20,21 @@ import org.apache.zookeeper.proto.SetSASLResponse;
 final class Credentials {
   /** The identities travel in each request batch. */
   private static final int MAX_BYTES = 8 * 1024;
+  /** The log shows a longer name as cut. */
+  private static final int MAX_NAME_LENGTH = ServedRequest.MAX_KEY_LENGTH + 1;
+  private static final byte[] NO_BODY = new byte[0];
+
+  /** The result of an {@code auth}, or of a step of SASL. */
+  sealed interface Outcome {}
+
+  record Accepted(byte[] body) implements Outcome {}
+
+  record Refused(RefusalCause cause) implements Outcome {}
 
   private final GatewaySettings settings;
   private final ClientSocket socket;
   private Caller caller;
+  private String unprovenUser = "";
 
   Credentials(GatewaySettings settings, ClientSocket socket) {
     this.settings = settings;
@@ -51,41 +63,57 @@ final class Credentials {
     return !settings.requiresAuthentication() || has(Identity.SASL) || has(Identity.X509);
   }
 
-  /** Returns the body of the answer, or empty if the request has failed. */
-  Optional<byte[]> onAuth(Request.Auth auth) {
-    boolean isAccepted = switch (auth.scheme()) {
-      case Identity.DIGEST -> add(digestOf(auth.credential()));
-      case Identity.IP, Identity.X509 -> has(auth.scheme());
-      default -> false;
-    };
-    return isAccepted ? Optional.of(new byte[0]) : Optional.empty();
+  RefusalCause whyNotAdmitted() {
+    return has(Identity.DIGEST) ? RefusalCause.ONLY_DIGEST : RefusalCause.NO_LOGIN;
   }
 
-  /** The same for a step of SASL. */
-  Optional<byte[]> onSasl(Request.Sasl sasl) {
-    Optional<byte[]> token = switch (socket.sasl(sasl.token())) {
-      case SaslStep.Challenge(var challenge) -> Optional.of(challenge);
-      case SaslStep.Authenticated(var last, var name) -> add(new Identity(Identity.SASL, name)) ? Optional.of(last) : Optional.empty();
-      case SaslStep.Failed _ -> Optional.empty();
-    };
-    return token.map(bytes -> new Jute.Writer().write(new SetSASLResponse(bytes)).take());
+  /** The proven user, or else the name that the client has given last. Empty if there is neither. */
+  String claimedUser() {
+    return user() instanceof User.Named(String name) ? name : unprovenUser;
   }
 
-  private static Identity digestOf(byte[] credential) {
-    String text = new String(credential, StandardCharsets.UTF_8);
+  Outcome onAuth(Request.Auth auth) {
+    return switch (auth.scheme()) {
+      case Identity.DIGEST -> onDigest(new String(auth.credential(), StandardCharsets.UTF_8));
+      case Identity.IP     -> new Accepted(NO_BODY);
+      case Identity.X509   -> has(Identity.X509) ? new Accepted(NO_BODY) : new Refused(RefusalCause.NO_CERTIFICATE);
+      default -> new Refused(new RefusalCause(Refusal.Kind.UNSUPPORTED,
+          "addauth must have the scheme digest, ip or x509, not the scheme " + auth.scheme()));
+    };
+  }
+
+  /** A text without a colon is no claimed user, because it could be a password. */
+  private Outcome onDigest(String text) {
     int colon = text.indexOf(':');
+    unprovenUser = text.substring(0, Math.clamp(colon, 0, MAX_NAME_LENGTH));
     String user = colon < 0 ? text : text.substring(0, colon);
     byte[] hash = hash("SHA-1", text.getBytes(StandardCharsets.UTF_8));
-    return new Identity(Identity.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash));
+    return add(new Identity(Identity.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash)), NO_BODY);
   }
 
-  private boolean add(Identity identity) {
+  Outcome onSasl(Request.Sasl sasl) {
+    return switch (socket.sasl(sasl.token())) {
+      case SaslStep.Challenge(var challenge) -> new Accepted(bodyOf(challenge));
+      case SaslStep.Authenticated(var last, var name) -> add(new Identity(Identity.SASL, name), bodyOf(last));
+      case SaslStep.Failed(var name, var cause) -> {
+        unprovenUser = name;
+        yield new Refused(cause);
+      }
+    };
+  }
+
+  private static byte[] bodyOf(byte[] saslToken) {
+    return new Jute.Writer().write(new SetSASLResponse(saslToken)).take();
+  }
+
+  private Outcome add(Identity identity, byte[] body) {
     List<Identity> all = Stream.concat(caller.identities().stream(), Stream.of(identity)).distinct().toList();
-    boolean fits = all.stream().mapToLong(Identity::sizeBytes).sum() <= MAX_BYTES;
-    if (fits) {
-      caller = callerOf(all);
+    if (all.stream().mapToLong(Identity::sizeBytes).sum() > MAX_BYTES) {
+      return new Refused(new RefusalCause(Refusal.Kind.LIMIT,
+          "the identities of a connection must take at most %s bytes".formatted(MAX_BYTES)));
     }
-    return fits;
+    caller = callerOf(all);
+    return new Accepted(body);
   }
 
   private Caller callerOf(List<Identity> identities) {

@@ -1,7 +1,9 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.port.budget.User;
+import io.flotilla.traffic.RequestListener;
 import io.flotilla.zookeeper.wire.Identity;
 import java.time.InstantSource;
 import java.util.List;
@@ -15,6 +17,7 @@ public final class Gateway {
   private static final String ACTOR_NAME = "zookeeper-gateway";
 
   private final GatewaySettings settings;
+  private final RequestListener requests;
   private final ActorRef<GatewayActor.Command> actor;
   private final AtomicReference<Status> status = new AtomicReference<>(new Status(0, 0, 0));
 
@@ -27,6 +30,7 @@ public final class Gateway {
 
   private Gateway(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
     this.settings = settings;
+    requests = NodeHealth.requestsOf(node);
     actor = node.spawnOnLoops(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
   }
 
@@ -37,6 +41,11 @@ public final class Gateway {
   /** For whom a connection with these identities holds memory. */
   public User userOf(List<Identity> identities) {
     return settings.userOf(identities);
+  }
+
+  /** The port reports here what it refuses without the gateway. */
+  public RequestListener requests() {
+    return requests;
   }
 
   /** Begins a connection. The following calls for one socket must come in order. */

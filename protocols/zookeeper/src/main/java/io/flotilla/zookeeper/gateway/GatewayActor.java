@@ -148,6 +148,11 @@ final class GatewayActor implements TreeCalls {
     pipe(tree.ask(query, kind, limit), handler);
   }
 
+  @Override
+  public void after(Duration pause, Runnable handler) {
+    var _ = context.scheduleOnce(pause, context.getSelf(), new Deferred(handler));
+  }
+
   private void pipe(CompletionStage<TreeOutcome> call, Consumer<TreeOutcome> handler) {
     context.pipeToSelf(call, (outcome, bug) -> new TreeAnswered(bug == null ? outcome : new TreeOutcome.Unknown(), handler));
   }

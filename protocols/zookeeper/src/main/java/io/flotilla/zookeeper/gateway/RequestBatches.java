@@ -118,6 +118,7 @@ final class RequestBatches {
   private void startNext() {
     Waiting first = requests.first();
     if (!credentials.isAdmitted() && !authenticates(first.decode())) {
+      connection.reports().onRefused(credentials.whyNotAdmitted());
       answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NO_BODY, CloseReason.NOT_AUTHENTICATED);
     } else if (first.kind() == Waiting.Kind.READ && connection.isClientGone()) {
       connection.reports().onDropped(requests.removeFirst(), CloseReason.DISCONNECTED);
@@ -136,17 +137,29 @@ final class RequestBatches {
     switch (local) {
       case Request.Auth auth -> answerAuthentication(request, credentials.onAuth(auth), NO_BODY);
       case Request.Sasl sasl -> answerAuthentication(request, credentials.onSasl(sasl), NO_SASL_TOKEN);
-      case Request.Refused(var code) when code == ErrorCode.UNIMPLEMENTED ->
-          answerAndClose(request, code, NO_BODY, CloseReason.UNKNOWN_OPCODE);
-      case Request.Refused(var code) -> answerLocally(request, code, NO_BODY);
+      case Request.Refused(var code) -> refuse(request, code);
       case Request.Ping _ -> throw new IllegalStateException("a ping is never queued");
     }
   }
 
-  private void answerAuthentication(Waiting request, Optional<byte[]> body, byte[] bodyOfFailure) {
+  private void refuse(Waiting request, ErrorCode code) {
+    connection.reports().onRefused(RequestRefusals.ofUnserved(request, code));
+    if (code == ErrorCode.UNIMPLEMENTED) {
+      answerAndClose(request, code, NO_BODY, CloseReason.UNKNOWN_OPCODE);
+    } else {
+      answerLocally(request, code, NO_BODY);
+    }
+  }
+
+  private void answerAuthentication(Waiting request, Credentials.Outcome outcome, byte[] bodyOfFailure) {
     memory.logIn(credentials.user());
-    body.ifPresentOrElse(bytes -> answerLocally(request, ErrorCode.OK, bytes),
-        () -> answerAndClose(request, ErrorCode.AUTH_FAILED, bodyOfFailure, CloseReason.NOT_AUTHENTICATED));
+    switch (outcome) {
+      case Credentials.Accepted(var body) -> answerLocally(request, ErrorCode.OK, body);
+      case Credentials.Refused(var cause) -> {
+        connection.reports().onRefused(cause);
+        answerAndClose(request, ErrorCode.AUTH_FAILED, bodyOfFailure, CloseReason.NOT_AUTHENTICATED);
+      }
+    }
   }
 
   private void answerLocally(Waiting request, ErrorCode code, byte[] body) {
@@ -172,21 +185,23 @@ final class RequestBatches {
     }
     Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(), operations);
     if (kind == Waiting.Kind.READ) {
-      new ReadCall(gateway, sent, connection.patience(), memory, outcome -> onOutcome(next.size(), outcome)).send();
+      new ReadCall(gateway, sent, connection.patience(), memory, outcome -> onOutcome(next, next.size(), outcome)).send();
     } else {
-      writes.send(next, sent, this::onOutcome);
+      writes.send(next, sent, (requestCount, outcome) -> onOutcome(next, requestCount, outcome));
     }
   }
 
-  private void onOutcome(int requestCount, TreeOutcome outcome) {
+  private void onOutcome(List<Waiting> batch, int requestCount, TreeOutcome outcome) {
     if (!connection.isOpen()) {
       return;
     }
     throttle.onOutcome(run.orElseThrow().kind(), outcome);
     if (outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var answers))) {
       gateway.feed.noteAnswer(answers.getLast().zxid());
+      connection.reports().onAnswers(batch, answers);
       onAnswers(answers);
     } else if (outcome instanceof TreeOutcome.Full && !isClosingSession()) {
+      connection.reports().onRefused(RefusalCause.GROUP_IS_FULL);
       onAnswers(Collections.nCopies(requestCount, Answer.withoutBody(lastZxid, ErrorCode.QUOTA_EXCEEDED)));
     } else {
       connection.closeFor(outcome);
@@ -194,8 +209,21 @@ final class RequestBatches {
   }
 
   private void onAnswers(List<Answer> answers) {
+    if (mustBeSplit(requests.first(), answers.getFirst())) {
+      close(CloseReason.RESPONSE_TOO_LARGE);
+      return;
+    }
     run = run.map(sent -> new InProgress(sent.kind(), sent.deadlineNanos(), answers));
     proceed();
+  }
+
+  /**
+   * With ZooKeeper, a response that is too large for the client ends its connection. So Pulsar splits a batch only after a lost
+   * connection, and an error would fail all its parts. Any other read gets the error, because a client would repeat it forever.
+   */
+  private static boolean mustBeSplit(Waiting request, Answer answer) {
+    return answer.error() == ErrorCode.MARSHALLING_ERROR && request.decode() instanceof Request.MultiRead(var parts)
+        && parts.size() > 1;
   }
 
   private boolean canDeliver(List<Answer> answers) {

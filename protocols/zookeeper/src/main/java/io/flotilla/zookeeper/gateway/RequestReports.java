@@ -6,12 +6,14 @@ import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
+import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
-/** Reports the requests of one connection to the node's {@link RequestListener}. */
+/** Reports the requests and refusals of one connection to the node's {@link RequestListener}. */
 final class RequestReports {
   /** The type, the flag and the error code before each part of a multi. */
   private static final int MULTI_HEADER_BYTES = 9;
@@ -42,12 +44,8 @@ final class RequestReports {
 
   /** A ping waits on purpose, for the next renewal of the sessions. */
   void onEnded(Waiting request, long answerBytes, String status, long nowNanos) {
-    Optional<Opcode> opcode = Opcode.of(request.operation().opcode());
-    boolean reachesTree = opcode.isPresent() && request.kind() != Waiting.Kind.LOCAL;
-    String path = reachesTree ? pathOf(opcode.get(), request.operation().body()) : "";
     Kind kind = request.kind() == Waiting.Kind.PING ? Kind.WAITING : Kind.TIMED;
-    send(kind, opcode.isPresent() ? opcode.get().title() : "unknown", path, request.frameBytes(), answerBytes, status,
-        nowNanos - request.receivedNanos());
+    send(kind, request.title(), pathOf(request), request.frameBytes(), answerBytes, status, nowNanos - request.receivedNanos());
   }
 
   /** The request gets no answer, because its connection has ended. */
@@ -57,6 +55,27 @@ final class RequestReports {
 
   void onEventSent(Notice notice) {
     send(Kind.STREAMED, "notification", notice.change().path(), 0, notice.frame().length, "", 0);
+  }
+
+  void onRefused(RefusalCause cause) {
+    gateway.requests.onRefused(cause.refusalOf(address, credentials.claimedUser()));
+  }
+
+  /** Reports the refusals among the tree's answers to the first requests of a batch. */
+  void onAnswers(List<Waiting> batch, List<Answer> answers) {
+    for (int i = 0; i < answers.size(); i++) {
+      Optional<RefusalCause> cause = RequestRefusals.of(batch.get(i), answers.get(i));
+      if (cause.isPresent()) {
+        onRefused(cause.get());
+      }
+    }
+  }
+
+  /** Of a multi, the first path. Empty if the request has none, or was not decoded. */
+  static String pathOf(Waiting request) {
+    Optional<Opcode> opcode = Opcode.of(request.operation().opcode());
+    boolean reachesTree = opcode.isPresent() && request.kind() != Waiting.Kind.LOCAL;
+    return reachesTree ? pathOf(opcode.get(), request.operation().body()) : "";
   }
 
   /** Decoding the whole request again would copy its data. */

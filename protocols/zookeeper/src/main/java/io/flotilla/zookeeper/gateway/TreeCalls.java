@@ -11,4 +11,6 @@ interface TreeCalls {
   void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler);
 
   void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler);
+
+  void after(Duration pause, Runnable handler);
 }

@@ -2,14 +2,20 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.zookeeper.tree.Run;
 import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Opcode;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.RequestParser;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory. */
-record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrites, boolean concernsWatches, long receivedNanos) {
+/**
+ * A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory.
+ *
+ * @param level the node's level when the request arrived. So an upgrade does not change what the bytes are decoded to
+ */
+record Waiting(int xid, Run.Operation operation, int level, Kind kind, boolean mayJoinWrites, boolean concernsWatches,
+    long receivedNanos) {
   /** Only a mixed batch has requests of several kinds. */
   enum Kind {
     READ,
@@ -27,18 +33,19 @@ record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrite
   }
 
   /** The frame must have a whole header. */
-  static Waiting parse(byte[] frame, long receivedNanos) {
+  static Waiting parse(byte[] frame, int level, long receivedNanos) {
     ByteBuffer header = ByteBuffer.wrap(frame);
     int xid = header.getInt();
     int opcode = header.getInt();
     byte[] body = Arrays.copyOfRange(frame, Frames.REQUEST_HEADER_BYTES, frame.length);
-    Request request = RequestParser.parse(opcode, body);
+    Request request = RequestParser.parse(opcode, body, level);
     boolean mayJoinWrites = request instanceof Request.Write || request instanceof Request.SimpleRead;
-    return new Waiting(xid, new Run.Operation(opcode, body), kindOf(request), mayJoinWrites, concernsWatches(request), receivedNanos);
+    return new Waiting(xid, new Run.Operation(opcode, body), level, kindOf(request), mayJoinWrites, concernsWatches(request),
+        receivedNanos);
   }
 
   Request decode() {
-    return RequestParser.parse(operation.opcode(), operation.body());
+    return RequestParser.parse(operation.opcode(), operation.body(), level);
   }
 
   /** The request, if the gateway must look at the connection's watches for it. */
@@ -65,6 +72,12 @@ record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrite
     return write instanceof Request.Multi(var parts)
         ? parts.stream().allMatch(Waiting::onlyDeletes)
         : write instanceof Request.Delete || write instanceof Request.Check;
+  }
+
+  /** ZooKeeper's name for the opcode. */
+  String title() {
+    Optional<Opcode> opcode = Opcode.of(operation.opcode());
+    return opcode.isPresent() ? opcode.get().title() : "unknown";
   }
 
   int frameBytes() {

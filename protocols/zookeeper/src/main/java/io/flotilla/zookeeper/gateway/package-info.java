@@ -1,13 +1,15 @@
 /**
  * A node's side of its clients' connections. One actor, {@code GatewayActor}, runs all other classes here, which are pure.
  *
- * <p>Begin with {@code Connection}, which makes the handshake and watches the time limits. {@code RequestBatches} then sends the client's
- * requests to the tree, one request batch at a time, and puts answers and events in the order of their zxids. {@code Feed} brings the changes,
- * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
- * that the session is alive. {@code WriteBatcher} lets the writes of all connections leave together.
+ * <p>Begin with {@code Connection}, which watches the time limits. {@code HandshakeCall} gets its session.
+ * {@code RequestBatches} then sends the client's requests to the tree, one request batch at a time, and puts answers and events in the
+ * order of their zxids. {@code Feed} brings the changes, and {@code Subscriptions} says which connections they concern. {@code Outbox}
+ * holds frames back until {@code Renewals} has proved that the session is alive. {@code WriteBatcher} lets the writes of all
+ * connections leave together.
  *
  * <p>{@code WriteCalls} sends the writes, with the small reads between them. {@code ReadCall} gets the answers to other reads, and
  * {@code LargeReads} those that come in pieces. {@code HeldAnswers} and {@code EventMemory} limit what all connections hold back.
+ * {@code RequestReports} reports each request and each {@code RefusalCause} to the node.
  *
  * <p>Each session caches the responses of its latest write batch, in case the writes are resent to a new leader. Responses
  * over 256 bytes share 8 MiB across all sessions, and the oldest are evicted first. A write that is resent after that is
@@ -18,3 +20,4 @@
  * are dropped.
  */
 package io.flotilla.zookeeper.gateway;
+

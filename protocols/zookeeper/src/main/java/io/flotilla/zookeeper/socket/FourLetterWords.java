@@ -2,6 +2,7 @@ package io.flotilla.zookeeper.socket;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
+import io.flotilla.zookeeper.gateway.RefusalCause;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ public final class FourLetterWords {
 
   /** Empty if these four bytes are no word of ZooKeeper. */
   Optional<CompletionStage<String>> answer(int firstBytes, Supplier<PortStatus> status) {
-    String word = new String(ByteBuffer.allocate(Integer.BYTES).putInt(firstBytes).array(), StandardCharsets.ISO_8859_1);
+    String word = wordOf(firstBytes);
     return switch (word) {
       case "ruok" -> now(isAlive.getAsBoolean() ? "imok" : ""); // ZooKeeper is silent when it is not ok.
       case "envi" -> now(environment());
@@ -70,6 +71,15 @@ public final class FourLetterWords {
       case "mntr" -> whileServing(status.get(), this::monitor);
       default -> NOT_OFFERED.contains(word) ? now(word + " is not executed because it is not in the whitelist.\n") : Optional.empty();
     };
+  }
+
+  /** Present if these four bytes are a word of ZooKeeper that this port lacks. */
+  static Optional<RefusalCause> refusalOf(int firstBytes) {
+    return Optional.of(wordOf(firstBytes)).filter(NOT_OFFERED::contains).map(RefusalCause::ofWord);
+  }
+
+  private static String wordOf(int firstBytes) {
+    return new String(ByteBuffer.allocate(Integer.BYTES).putInt(firstBytes).array(), StandardCharsets.ISO_8859_1);
   }
 
   private record Figures(PortStatus port, ServerState server) {}

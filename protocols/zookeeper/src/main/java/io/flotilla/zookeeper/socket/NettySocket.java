@@ -12,6 +12,7 @@ import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
+import io.flotilla.zookeeper.gateway.RefusalCause;
 import io.flotilla.zookeeper.wire.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -38,6 +39,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
   /** How long a client has to read its last frames. */
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  /** The type and the major version of a TLS handshake record. */
+  private static final int TLS_FIRST_BYTES = 0x1603;
 
   private final Link link;
   private final SocketChannel channel;
@@ -59,6 +62,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   /** The channel is closed, but the gateway still applies its requests. So the connection keeps its place and its room. */
   private boolean isFinishing;
   private boolean awaitsClient;
+  /** Empty until the client has proved one. */
+  private String userName = "";
 
   NettySocket(Link link, PortSettings settings, OpenSockets sockets, Gateway gateway, FourLetterWords words) {
     super(ByteBuf.class);
@@ -122,13 +127,28 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private void onRefusedLength(int length) {
     Optional<CompletionStage<String>> answer = identities.isEmpty() ? words.answer(length, sockets::status) : Optional.empty();
     if (answer.isEmpty()) {
+      report(causeOf(length));
       closeAfterWrites(CloseReason.BAD_FRAME);
       return;
     }
+    FourLetterWords.refusalOf(length).ifPresent(this::report);
     end(CloseReason.FOUR_LETTER_WORD);
     setPaused(true); // A tool such as nc ends its output after the word. Netty would close the socket when it reads that.
     Background.watch("The response to a four-letter word",
         answer.get().thenAccept(text -> onPortThread(() -> sendLast(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))));
+  }
+
+  private RefusalCause causeOf(int refusedLength) {
+    if (identities.isEmpty()) {
+      return refusedLength >>> Short.SIZE == TLS_FIRST_BYTES ? RefusalCause.TLS_IS_OFF : RefusalCause.OTHER_PROTOCOL;
+    }
+    return refusedLength < 0 ? RefusalCause.OTHER_PROTOCOL : RefusalCause.ofLargeFrame(refusedLength);
+  }
+
+  private void report(RefusalCause cause) {
+    if (closeReason.isEmpty()) {
+      gateway.requests().onRefused(cause.refusalOf(address, userName));
+    }
   }
 
   /** SASL follows the handshake. So a stranger stays on a spare connection while its login could gain it a place. */
@@ -136,6 +156,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     if (closeReason.isPresent()) {
       return;
     }
+    userName = user instanceof User.Named(String name) ? name : "";
     Tenant tenant = User.tenantOf(user, address.host());
     if (!sockets.isSpare(this) || sockets.maybePromote(this, tenant)) {
       place.set(tenant, 1);
@@ -283,6 +304,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   /** Closes the socket at once, and drops what it has not sent. */
   void abort(CloseReason reason) {
+    RefusalCause.of(reason).ifPresent(this::report);
     end(reason);
     link.closeNow();
   }

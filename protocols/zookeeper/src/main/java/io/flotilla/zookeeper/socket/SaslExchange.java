@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
+import io.flotilla.zookeeper.gateway.RefusalCause;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,10 +23,15 @@ final class SaslExchange {
   /** All of ZooKeeper's clients put these two into their digest. */
   private static final String PROTOCOL = "zookeeper";
   private static final String SERVER = "zk-sasl-md5";
+  /** A Kerberos client begins with this byte (RFC 2743 §3.1). The JDK would ignore its token, and only the client would fail. */
+  private static final byte GSSAPI_TAG = 0x60;
 
   private final SaslUsers users;
   /** Only during an exchange, so that an idle connection stays small. */
   private Optional<SaslServer> server = Optional.empty();
+  /** Present once the client's token has been decoded. */
+  private Optional<String> claimedUser = Optional.empty();
+  private boolean isPasswordRight;
 
   SaslExchange(SaslUsers users) {
     this.users = users;
@@ -33,8 +39,13 @@ final class SaslExchange {
 
   SaslStep next(byte[] token) {
     if (users.isEmpty()) {
-      return new SaslStep.Failed();
+      return new SaslStep.Failed("", RefusalCause.SASL_IS_OFF);
     }
+    if (server.isEmpty() && token.length > 0 && token[0] == GSSAPI_TAG) {
+      return new SaslStep.Failed("", RefusalCause.NOT_DIGEST_MD5);
+    }
+    claimedUser = Optional.empty();
+    isPasswordRight = false;
     try {
       SaslServer current = server.isPresent() ? server.get() : Sasl.createSaslServer("DIGEST-MD5", PROTOCOL, SERVER, Map.of(), this::answer);
       byte[] reply = Objects.requireNonNullElse(current.evaluateResponse(token), new byte[0]);
@@ -43,21 +54,36 @@ final class SaslExchange {
     } catch (SaslException | RuntimeException failure) { // The JDK reports some malformed tokens by unchecked exceptions.
       LOG.debug("SASL has failed: {}", failure.toString());
       server = Optional.empty();
-      return new SaslStep.Failed();
+      return new SaslStep.Failed(claimedUser.orElse(""), whyFailed());
     }
+  }
+
+  /** The JDK has only one exception, so its callbacks show how far the check has come. */
+  private RefusalCause whyFailed() {
+    if (claimedUser.isEmpty()) {
+      return RefusalCause.NOT_DIGEST_MD5;
+    }
+    if (isPasswordRight) {
+      return RefusalCause.OTHER_SASL_USER;
+    }
+    return claimedUser.flatMap(users::passwordOf).isPresent() ? RefusalCause.WRONG_SASL_PASSWORD : RefusalCause.UNKNOWN_SASL_USER;
   }
 
   /** The JDK asks for the name and its password in one call. An unknown name gets no password, and fails. */
   private void answer(Callback[] callbacks) throws UnsupportedCallbackException {
-    Optional<String> password = Optional.empty();
     for (Callback callback : callbacks) {
       switch (callback) {
         case RealmCallback realm    -> realm.setText(realm.getDefaultText());
-        case NameCallback name      -> password = users.passwordOf(name.getDefaultName());
-        case PasswordCallback asked -> password.map(String::toCharArray).ifPresent(asked::setPassword);
-        case AuthorizeCallback who  -> who.setAuthorized(who.getAuthenticationID().equals(who.getAuthorizationID()));
+        case NameCallback name      -> claimedUser = Optional.of(name.getDefaultName());
+        case PasswordCallback asked -> claimedUser.flatMap(users::passwordOf).map(String::toCharArray).ifPresent(asked::setPassword);
+        case AuthorizeCallback who  -> authorize(who);
         default                     -> throw new UnsupportedCallbackException(callback);
       }
     }
+  }
+
+  private void authorize(AuthorizeCallback who) {
+    isPasswordRight = true;
+    who.setAuthorized(who.getAuthenticationID().equals(who.getAuthorizationID()));
   }
 }

@@ -19,7 +19,7 @@ final class Lifecycle {
     this.tree = tree;
   }
 
-  TreeReply open(long index, TreeCommand.Open open) {
+  TreeReply open(long index, long leastId, TreeCommand.Open open) {
     if (tree.attempt.isLoading()) {
       return new TreeReply.Importing();
     }
@@ -29,7 +29,10 @@ final class Lifecycle {
     if (tree.sessions.count() >= open.maxSessions()) {
       return new TreeReply.TooManySessions();
     }
-    long sessionId = index;
+    long sessionId = Math.max(leastId, tree.sessionIdFloor() + 1);
+    if (sessionId > index) {
+      tree.raiseSessionIdFloor(sessionId);
+    }
     return attached(Session.of(new Attachment(sessionId, index), open.login(), 0));
   }
 

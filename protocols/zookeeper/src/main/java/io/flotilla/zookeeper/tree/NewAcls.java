@@ -4,6 +4,7 @@ import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Jute;
+import io.flotilla.zookeeper.wire.RequestParser;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,8 +13,10 @@ import javax.security.auth.x500.X500Principal;
 
 /** Checks the ACLs of one request, and replaces the scheme {@code auth} in them. */
 final class NewAcls {
-  /** Each {@code auth} can grow to all identities of the caller. Paths count too, because a change has both and must fit a message. */
+  /** For a path with its ACL, because a change has both and must fit into a message. Below level 7, it also limits a request. */
   static final int MAX_BYTES = 1 << 20;
+  /** Each {@code auth} can grow to all identities of the caller. So a request's paths and ACLs may fill only so many frames. */
+  private static final int MAX_FRAMES = 4;
 
   /** Each change of a znode carries its ACL to all gateways. */
   private static final int MAX_BYTES_OF_ONE = 16 * 1024;
@@ -23,16 +26,20 @@ final class NewAcls {
   private static final Pattern SASL = Pattern.compile("[^@]*+|[^/@]*+(/[^/@]*+)?@[^/@]*+");
 
   private final Caller caller;
+  private final long maxRequestBytes;
   private long usedBytes;
 
-  NewAcls(Caller caller) {
-    this.caller = caller;
+  NewAcls(Run run, int level) {
+    caller = run.caller();
+    long framesBytes = level < RequestParser.LEVEL_OF_LARGE_MULTIS ? 0 : (long) MAX_FRAMES * run.maxAnswerBytes();
+    maxRequestBytes = Math.max(MAX_BYTES, framesBytes);
   }
 
   List<Acl> resolve(String path, List<Acl> sent) throws Refusal {
     Refusal.unless(!sent.isEmpty(), ErrorCode.INVALID_ACL);
-    usedBytes += Jute.sizeOf(path);
-    long limitBytes = Math.min(MAX_BYTES, usedBytes + MAX_BYTES_OF_ONE);
+    int pathBytes = Jute.sizeOf(path);
+    long limitBytes = Math.min(maxRequestBytes, usedBytes + Math.min(MAX_BYTES, pathBytes + MAX_BYTES_OF_ONE));
+    usedBytes += pathBytes;
     List<Acl> resolved = new ArrayList<>();
     for (Acl entry : new LinkedHashSet<>(sent)) {
       List<Acl> entries = resolve(entry);

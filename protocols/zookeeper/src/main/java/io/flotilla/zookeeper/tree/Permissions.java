@@ -5,7 +5,7 @@ import io.flotilla.zookeeper.wire.ErrorCode;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** What the caller of one request batch may do. Each ACL is read only once, because a {@code multi} can check a long one 10,000 times. */
+/** What the caller of one request batch may do. Each ACL is read only once, because a {@code multi} can check a long one in each part. */
 final class Permissions {
   private final Caller caller;
   private final IdentityHashMap<List<Acl>, Integer> granted = new IdentityHashMap<>(2);

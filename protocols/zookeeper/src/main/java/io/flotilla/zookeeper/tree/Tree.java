@@ -22,6 +22,7 @@ final class Tree {
   private final List<Runnable> undo = new ArrayList<>();
   private final List<TreeChange> changes = new ArrayList<>();
   private Counters counters;
+  private long sessionIdFloor;
   /** Present from its level on. */
   private Optional<Quotas> quotas = Optional.empty();
 
@@ -70,6 +71,17 @@ final class Tree {
 
   long timeMillis() {
     return counters.timeMillis();
+  }
+
+  /** The latest session id that exceeded the index of its entry, or 0. Below level 7, no id does. */
+  long sessionIdFloor() {
+    return sessionIdFloor;
+  }
+
+  void raiseSessionIdFloor(long sessionId) {
+    long previous = sessionIdFloor;
+    sessionIdFloor = sessionId;
+    undo.add(() -> sessionIdFloor = previous);
   }
 
   Znode existing(String path) throws Refusal {

@@ -10,10 +10,19 @@ public sealed interface TreeCommand {
   RecordCodec<TreeCommand> CODEC = RecordCodec.of(TreeCommand.class);
 
   /**
-   * Creates a session, whose id is the index of this entry. So a late copy only creates an unused session. With an id from the
-   * gateway, it could revive an expired session without its ephemeral znodes.
+   * Creates a session, whose id is at least the index of this entry, and above all earlier ids. So a late copy only creates an
+   * unused session. With an id from the gateway, it could revive an expired session without its ephemeral znodes.
    */
   record Open(Login login, int maxSessions) implements TreeCommand {}
+
+  /**
+   * An {@link Open} whose id is also at least the gateway's Unix time in microseconds. Otherwise a restored or recreated tree
+   * would repeat the ids of the former one, and applications would take a dead session's state for that of a live one.
+   */
+  @Since(OpenAt.LEVEL)
+  record OpenAt(Open open, long wallMicros) implements TreeCommand {
+    public static final int LEVEL = 7;
+  }
 
   /** Moves a session to a new connection. */
   record Attach(long sessionId, Login login) implements TreeCommand {}

@@ -1,12 +1,14 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.SnapshotParts;
 import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,19 +29,30 @@ final class TreeSnapshot {
 
   record ImportedPart(String path, Znode znode) implements Part {}
 
+  /** Left out while it is 0. */
+  @Since(TreeCommand.OpenAt.LEVEL)
+  record SessionIdFloor(long sessionId) implements Part {}
+
   record End(Tree.Counters counters, ImportAttempt attempt) implements Part {}
 
   static SnapshotContent contentOf(Tree tree) {
-    return new SnapshotParts<>(Part.CODEC)
+    SnapshotParts<Part> parts = new SnapshotParts<>(Part.CODEC)
         .addAll(tree.znodes.view(), (key, znode) -> new ZnodePart(Paths.pathOf(key), znode))
         .addAll(tree.sessions.view(), (_, session) -> new SessionPart(session))
-        .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode))
-        .endWith(new End(tree.counters(), tree.attempt));
+        .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode));
+    floorOf(tree).forEach(parts::add);
+    return parts.endWith(new End(tree.counters(), tree.attempt));
+  }
+
+  private static List<Part> floorOf(Tree tree) {
+    return tree.sessionIdFloor() == 0 ? List.of() : List.of(new SessionIdFloor(tree.sessionIdFloor()));
   }
 
   /** A snapshot has nothing that may differ between replicas, so a check compares all of it. */
   static void offerForCheck(Tree tree, StateParts parts) {
-    parts.add("counters", PartWriter.contentOf(List.of(new End(tree.counters(), tree.attempt)), Part.CODEC::encode));
+    List<Part> counters = new ArrayList<>(floorOf(tree));
+    counters.add(new End(tree.counters(), tree.attempt));
+    parts.add("counters", PartWriter.contentOf(counters, Part.CODEC::encode));
     parts.add("sessions", PartWriter.contentOf(tree.sessions.view(), session -> Part.CODEC.encode(new SessionPart(session))));
     parts.add("import", PartWriter.contentOf(tree.imported.view(), ZNODE::encode));
     parts.add("znodes", PartWriter.contentOf(tree.znodes.view(), ZNODE::encode));
@@ -50,16 +63,20 @@ final class TreeSnapshot {
     Znodes znodes = new Znodes();
     Sessions sessions = new Sessions();
     Znodes imported = new Znodes();
+    long sessionIdFloor = 0;
     while (true) {
       switch (parts.next()) {
         case ZnodePart(var path, var znode) -> znodes.set(path, Optional.of(znode));
         case SessionPart(var session) -> sessions.set(session.id(), Optional.of(session));
         case ImportedPart(var path, var znode) -> imported.set(path, Optional.of(znode));
+        case SessionIdFloor(long sessionId) -> sessionIdFloor = sessionId;
         case End(var counters, var attempt) -> {
           parts.verify("ZooKeeper's tree");
           Tree tree = new Tree(znodes, sessions, counters);
           tree.attempt = attempt;
           tree.imported = imported;
+          tree.raiseSessionIdFloor(sessionIdFloor);
+          var _ = tree.commit();
           return tree;
         }
       }

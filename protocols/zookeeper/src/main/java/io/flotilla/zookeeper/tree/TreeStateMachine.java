@@ -81,7 +81,8 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   private TreeReply apply(long index, TreeCommand command) {
     return switch (command) {
-      case TreeCommand.Open open     -> new Lifecycle(tree).open(index, open);
+      case TreeCommand.Open open     -> new Lifecycle(tree).open(index, index, open);
+      case TreeCommand.OpenAt at     -> new Lifecycle(tree).open(index, Math.max(index, at.wallMicros()), at.open());
       case TreeCommand.Attach attach -> new Lifecycle(tree).attach(index, attach);
       case TreeCommand.Renew renew   -> new Lifecycle(tree).renew(renew);
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
@@ -97,7 +98,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
   }
 
   private TreeReply write(TreeCommand.Write write, OptionalInt maxReadBytes, Optional<TreeCommand.WriteWithinQuotas> withinQuotas) {
-    TreeReply reply = Writes.apply(tree, write, maxReadBytes, withinQuotas);
+    TreeReply reply = Writes.apply(tree, level, write, maxReadBytes, withinQuotas);
     if (level >= LEVEL_THAT_LIMITS_ANSWERS) {
       tree.forgetAnswersAbove(limits.sessionAnswerBytes());
     }

@@ -30,20 +30,23 @@ final class Writes {
   private static final int ANY_VERSION = -1;
 
   private final Tree tree;
+  private final int level;
   private final TreeCommand.Write command;
   private final Optional<WriteWithinQuotas> withinQuotas;
   private final Permissions permissions;
   private final Jute.Writer out = new Jute.Writer();
 
-  private Writes(Tree tree, TreeCommand.Write command, Optional<WriteWithinQuotas> withinQuotas) {
+  private Writes(Tree tree, int level, TreeCommand.Write command, Optional<WriteWithinQuotas> withinQuotas) {
     this.tree = tree;
+    this.level = level;
     this.withinQuotas = withinQuotas;
     this.command = command;
     permissions = new Permissions(command.run().caller());
   }
 
   /** {@code maxReadBytes} is that of a {@link TreeCommand.WriteAndRead}. Without it, a read is a malformed write. */
-  static TreeReply apply(Tree tree, TreeCommand.Write command, OptionalInt maxReadBytes, Optional<WriteWithinQuotas> withinQuotas) {
+  static TreeReply apply(Tree tree, int level, TreeCommand.Write command, OptionalInt maxReadBytes,
+      Optional<WriteWithinQuotas> withinQuotas) {
     Attachment attachment = command.run().attachment();
     Optional<Session> found = tree.sessions.attachedAs(attachment);
     if (found.isEmpty()) {
@@ -56,7 +59,7 @@ final class Writes {
     if (command.number() < session.lastNumber()) {
       return new TreeReply.Superseded();
     }
-    Writes writes = new Writes(tree, command, withinQuotas);
+    Writes writes = new Writes(tree, level, command, withinQuotas);
     List<Answer> answers = writes.answerAll(maxReadBytes);
     tree.put(session.withRun(command.number(), answers));
     return new TreeReply.Answers(answers);
@@ -66,7 +69,7 @@ final class Writes {
     List<Answer> answers = new ArrayList<>();
     int roomBytes = maxReadBytes.orElse(0);
     for (Run.Operation operation : command.run().operations()) {
-      Request request = RequestParser.parse(operation.opcode(), operation.body());
+      Request request = RequestParser.parse(operation.opcode(), operation.body(), level);
       if (request instanceof Request.SimpleRead read && maxReadBytes.isPresent()) {
         Optional<Answer> answer = Reads.answerWithin(roomBytes, tree, command.run(), permissions, read);
         if (answer.isEmpty()) {
@@ -88,7 +91,7 @@ final class Writes {
         throw new Refusal(MARSHALLING_ERROR);
       }
       tree.beginWrite();
-      apply(request, new NewAcls(command.run().caller()), savepoint);
+      apply(request, new NewAcls(command.run(), level), savepoint);
       Refusal.unless(Frames.ANSWER_HEADER_BYTES + out.sizeBytes() <= command.run().maxAnswerBytes(), MARSHALLING_ERROR);
       return Answer.of(tree.zxid(), out.take());
     } catch (Refusal refusal) {

@@ -21,6 +21,11 @@ public sealed interface Request {
   /** A read whose work is bounded by the size of its answer, so a command may contain it. This set is a part of the stored format. */
   sealed interface SimpleRead extends Read {}
 
+  /** A request that can also be a part of a {@link Multi} or a {@link MultiRead}. */
+  sealed interface Part {
+    String path();
+  }
+
   /** A request that needs no tree. */
   sealed interface Local extends Request {}
 
@@ -29,16 +34,17 @@ public sealed interface Request {
    *
    * @param ttlMillis -1 unless the opcode has this field
    */
-  record Create(String path, Optional<byte[]> data, List<Acl> acl, int flags, long ttlMillis, boolean wantsStat) implements Write {}
+  record Create(String path, Optional<byte[]> data, List<Acl> acl, int flags, long ttlMillis, boolean wantsStat)
+      implements Write, Part {}
 
-  record Delete(String path, int version) implements Write {}
+  record Delete(String path, int version) implements Write, Part {}
 
-  record SetData(String path, Optional<byte[]> data, int version) implements Write {}
+  record SetData(String path, Optional<byte[]> data, int version) implements Write, Part {}
 
   record SetAcl(String path, List<Acl> acl, int version) implements Write {}
 
   /** Occurs only inside a {@link Multi}. */
-  record Check(String path, int version) implements Write {}
+  record Check(String path, int version) implements Write, Part {}
 
   /** Its parts are creates, deletes, {@link SetData} and checks. */
   record Multi(List<Write> parts) implements Write {}
@@ -50,14 +56,14 @@ public sealed interface Request {
     }
   }
 
-  record GetData(String path, boolean watch) implements SimpleRead {
+  record GetData(String path, boolean watch) implements SimpleRead, Part {
     @Override
     public List<Watch> watches() {
       return watch ? List.of(new Watch(Watch.Kind.DATA, path)) : List.of();
     }
   }
 
-  record GetChildren(String path, boolean watch, boolean wantsStat) implements SimpleRead {
+  record GetChildren(String path, boolean watch, boolean wantsStat) implements SimpleRead, Part {
     @Override
     public List<Watch> watches() {
       return watch ? List.of(new Watch(Watch.Kind.CHILDREN, path)) : List.of();

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.wire;
 
+import io.flotilla.codec.Level;
 import io.flotilla.zookeeper.wire.Request.Refused;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ import org.apache.zookeeper.proto.SyncRequest;
 
 /** Decodes the body of a request. Requests with the same fields share one of jute's records. */
 public final class RequestParser {
-  /** The answer to a larger {@code multi} could be too large for a message between nodes. */
+  /** From this level on, only the size of a frame limits a {@code multi}. */
+  public static final int LEVEL_OF_LARGE_MULTIS = 7;
+  /** The limit below that level. It is a part of the stored format, because old logs are replayed. */
   public static final int MAX_MULTI_PARTS = 10_000;
 
   private static final Set<Opcode> MULTI_PARTS = EnumSet.of(
@@ -40,16 +43,23 @@ public final class RequestParser {
   private static final int NO_TTL = -1;
 
   private final Jute.Reader in;
+  private final int maxParts;
 
-  private RequestParser(byte[] body) {
+  private RequestParser(byte[] body, int level) {
     in = new Jute.Reader(body);
+    maxParts = level < LEVEL_OF_LARGE_MULTIS ? MAX_MULTI_PARTS : Integer.MAX_VALUE;
   }
 
   /** Never throws: bad input gives {@link Refused}. As in ZooKeeper, bytes after the last field are ignored. */
   public static Request parse(int opcode, byte[] body) {
+    return parse(opcode, body, Level.HIGHEST);
+  }
+
+  /** The same with the limits of a level. */
+  public static Request parse(int opcode, byte[] body, int level) {
     Optional<Opcode> served = Opcode.of(opcode).filter(known -> known != Opcode.CHECK);
     try {
-      return served.isPresent() ? new RequestParser(body).read(served.get()) : new Refused(ErrorCode.UNIMPLEMENTED);
+      return served.isPresent() ? new RequestParser(body, level).read(served.get()) : new Refused(ErrorCode.UNIMPLEMENTED);
     } catch (IOException _) {
       return new Refused(ErrorCode.MARSHALLING_ERROR);
     }
@@ -89,7 +99,7 @@ public final class RequestParser {
   private <P extends Request> Optional<List<P>> parts(Set<Opcode> allowed, Class<P> type) throws IOException {
     List<P> parts = new ArrayList<>();
     for (MultiHeader header = in.read(new MultiHeader()); !header.getDone(); header = in.read(new MultiHeader())) {
-      if (parts.size() == MAX_MULTI_PARTS) {
+      if (parts.size() == maxParts) {
         return Optional.empty();
       }
       Opcode opcode = Opcode.of(header.getType()).filter(allowed::contains).orElseThrow(() -> new IOException("not a part"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
+import io.flotilla.zookeeper.gateway.RefusalCause;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -79,24 +80,34 @@ class SaslTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "alice|alice|secret|true",
-      "zoë|zoë|pass: wörd#1|true",
-      "alice|alice|guess|false",
-      "mallory|mallory|secret|false",
-      "alice|zoë|secret|false"})
-  void aClientMustKnowThePasswordOfTheNameThatItClaims(String name, String claimed, String password, boolean isAccepted) throws SaslException {
+      "alice|alice|secret|",
+      "zoë|zoë|pass: wörd#1|",
+      "alice|alice|guess|password is wrong",
+      "mallory|mallory|secret|not in the file",
+      "alice|zoë|secret|authorization id"})
+  void aClientMustKnowThePasswordOfTheNameThatItClaims(String name, String claimed, String password, String reason) throws SaslException {
     SaslClient client = clientOf(name, claimed, password);
 
     SaslStep last = exchange(client, token -> token);
 
-    if (isAccepted) {
+    if (reason == null) {
       SaslStep.Authenticated proof = (SaslStep.Authenticated) last;
       assertThat(proof.name()).isEqualTo(name);
       var _ = client.evaluateChallenge(proof.token());
       assertThat(client.isComplete()).isTrue();
     } else {
-      assertThat(last).isEqualTo(new SaslStep.Failed());
+      SaslStep.Failed failed = (SaslStep.Failed) last;
+      assertThat(failed.claimedUser()).isEqualTo(name);
+      assertThat(failed.cause().reason()).contains(reason);
     }
+  }
+
+  @Test
+  void anotherMechanismOrANodeWithoutUsersIsNoWrongPassword() {
+    byte[] kerberos = {0x60, 1, 2};
+
+    assertThat(new SaslExchange(SaslUsers.parse(USERS)).next(kerberos)).isEqualTo(new SaslStep.Failed("", RefusalCause.NOT_DIGEST_MD5));
+    assertThat(new SaslExchange(SaslUsers.NONE).next(new byte[0])).isEqualTo(new SaslStep.Failed("", RefusalCause.SASL_IS_OFF));
   }
 
   @Test
@@ -109,7 +120,7 @@ class SaslTest {
         return damaged;
       });
 
-      assertThat(last).isEqualTo(new SaslStep.Failed());
+      assertThat(last).isInstanceOf(SaslStep.Failed.class);
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.data.ACL;
@@ -96,6 +97,19 @@ class TreeStateMachineTest {
     assertThat(tree.apply(tree.nextWrite(session, createZnode("/late", PERSISTENT)))).isEqualTo(new TreeReply.Superseded());
     assertThat(tree.apply(new TreeCommand.Close(session))).isEqualTo(new TreeReply.Superseded());
     assertThat(tree.apply(new TreeCommand.Renew(List.of(session)))).isEqualTo(new TreeReply.Renewed(List.of(session)));
+  }
+
+  @Test
+  void aLateOpenGetsANewIdAlsoFromARestoredReplica() throws IOException {
+    TreeCommand open = new TreeCommand.OpenAt(new TreeCommand.Open(login(2), 9), 1_000_000);
+    tree.machine.useLevel(TreeCommand.OpenAt.LEVEL);
+    Attachment first = ((TreeReply.Attached) tree.apply(open)).attachment();
+    tree.apply(new TreeCommand.Close(first));
+    TreeDriver restored = tree.restored();
+    restored.machine.useLevel(TreeCommand.OpenAt.LEVEL);
+
+    assertThat(first.sessionId()).isEqualTo(1_000_000);
+    assertThat(((TreeReply.Attached) restored.apply(open)).attachment().sessionId()).isEqualTo(1_000_001);
   }
 
   @Test
@@ -173,15 +187,42 @@ class TreeStateMachineTest {
     assertThat(tree.summary().ephemerals()).isZero();
   }
 
-  @Test
-  void theAclsOfOneRequestAreLimitedOnceAuthIsReplaced() {
+  @ParameterizedTest
+  @CsvSource({"6, 130", "7, 522"})
+  void theAclsOfOneRequestAreLimitedOnceAuthIsReplaced(int level, int fitting) {
+    tree.machine.useLevel(level);
     tree.caller = new Caller(List.of(new Identity(Identity.SASL, "u".repeat(8_000))), false);
     Part create = new Part(Opcode.CREATE, new CreateRequest("/n-", null, List.of(new ACL(Acl.ALL, new Id("auth", ""))), SEQUENTIAL));
 
-    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(131, create))));
+    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(fitting + 1, create))));
     assertThat(tree.summary().znodes()).isEqualTo(4);
-    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(130, create))));
-    assertThat(tree.summary().znodes()).isEqualTo(134);
+    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(fitting, create))));
+    assertThat(tree.summary().znodes()).isEqualTo(4 + fitting);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 10001, 0, false", "7, 10001, 0, true", "6, 3, 500000, false", "7, 3, 500000, true", "7, 5, 500000, false",
+      "7, 1, 1100000, false"})
+  void fromLevelSevenOnOnlyTheFrameSizeLimitsAMulti(int level, int parts, int nameBytes, boolean isApplied) {
+    Part create = new Part(Opcode.CREATE, new CreateRequest("/" + "n".repeat(nameBytes), null, Bodies.OPEN, SEQUENTIAL));
+    tree.machine.useLevel(level);
+    tree.maxAnswerBytes = 2 << 20;
+
+    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(parts, create))));
+
+    assertThat(tree.summary().znodes()).isEqualTo(isApplied ? 4 + parts : 4);
+  }
+
+  @Test
+  void aMultiOfManyPartsIsSlow() {
+    Part delete = new Part(Opcode.DELETE, new DeleteRequest("/a", -1));
+    TreeCommand.Write many = tree.nextWrite(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(20_000, delete))));
+    TreeCommand.Write few = tree.nextWrite(session, operation(Opcode.MULTI, Bodies.multi(List.of(delete))));
+
+    assertThat(List.<TreeCommand>of(many, new TreeCommand.WriteWithinQuotas(many, Optional.empty(), false)))
+        .map(TreeCommand.CODEC::encode).allMatch(tree.machine::isSlowCommand);
+    assertThat(List.<TreeCommand>of(few, tree.nextWrite(session, setData("/", 500_000))))
+        .map(TreeCommand.CODEC::encode).noneMatch(tree.machine::isSlowCommand);
   }
 
   @Test

@@ -109,9 +109,10 @@ class RequestParserTest {
   }
 
   @Test
-  void aMultiHasAtMostTenThousandParts() {
-    assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_000, CHECK)))).isInstanceOf(Request.Multi.class);
-    assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_001, CHECK))))
+  void belowLevelSevenAMultiHasAtMostTenThousandParts() {
+    assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_000, CHECK)), 6))
+        .isInstanceOf(Request.Multi.class);
+    assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_001, CHECK)), 6))
         .isEqualTo(new Refused(ErrorCode.BAD_ARGUMENTS));
   }
 

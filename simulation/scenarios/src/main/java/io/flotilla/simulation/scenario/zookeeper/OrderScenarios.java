@@ -180,4 +180,14 @@ final class OrderScenarios {
     story.expectLosses(client, CloseReason.NO_ANSWER);
     story.end();
   }
+
+  /** The {@code multi} has more parts than earlier levels allow. A late copy must not be applied again. */
+  static void multiOfManyParts(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world);
+    SimulatedClient client = story.connect(story.follower(0));
+    story.create(client, Op.Mode.PERSISTENT, "/a");
+    story.call(client, new Op.Multi(Collections.nCopies(10_001, story.set("/a"))));
+    story.repeatAll(TreeCommand.Write.class);
+    story.end();
+  }
 }

@@ -40,6 +40,12 @@ final class SessionLaws {
     alive.add(sessionId);
   }
 
+  /** The former tree has been deleted, and all its sessions with it. */
+  void follow(SessionLaws former) {
+    ended.addAll(former.ended);
+    ended.addAll(former.alive);
+  }
+
   /** Its client has asked to close the session, so it may end at any time. */
   void onClosing(long sessionId) {
     closing.add(sessionId);

@@ -59,7 +59,16 @@ final class SessionScenarios {
     story.expect(() -> client.losses().contains(CloseReason.SESSION_LOST), "a connection with an old epoch stays open");
     story.call(client, story.set(LOCK), new Op.CloseSession());
 
-    Stream.of(TreeCommand.Open.class, TreeCommand.Attach.class, TreeCommand.Write.class).forEach(story::repeatAll);
+    Stream.of(TreeCommand.OpenAt.class, TreeCommand.Attach.class, TreeCommand.Write.class).forEach(story::repeatAll);
+    story.end();
+  }
+
+  /** The new tree's log starts again, as after a restore. Its sessions must not get the ids of the former ones. */
+  static void treeIsRecreated(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world);
+    IntStream.range(0, 10).forEach(_ -> story.connect(story.leader()));
+    story.recreateTree();
+    IntStream.range(0, 10).forEach(_ -> story.connect(story.leader()));
     story.end();
   }
 

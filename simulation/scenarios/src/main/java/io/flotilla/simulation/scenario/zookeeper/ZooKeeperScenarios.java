@@ -56,7 +56,9 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK37", "ManyMixedBatchesRepeated", world -> new MixedBatchScenarios(world).manyRepeated()),
         new Scenario("ZK38", "OnlyWatchIsSetAgain", RoundTripScenario::onlyWatchIsSetAgain),
         new Scenario("ZK39", "ThrottledSession", world -> new ThrottledSessions(world).waitAndContinue()),
-        new Scenario("ZK40", "SessionThrottledTooLong", world -> new ThrottledSessions(world).waitTooLong()));
+        new Scenario("ZK40", "SessionThrottledTooLong", world -> new ThrottledSessions(world).waitTooLong()),
+        new Scenario("ZK41", "TreeIsRecreated", SessionScenarios::treeIsRecreated),
+        new Scenario("ZK42", "MultiOfManyParts", OrderScenarios::multiOfManyParts));
   }
 
   public static Scenario swarm() {

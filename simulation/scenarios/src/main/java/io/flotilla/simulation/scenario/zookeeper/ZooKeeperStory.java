@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -82,12 +83,15 @@ final class ZooKeeperStory {
 
   final World world;
   final ClusterSimulation cluster;
-  final TreeLaws laws;
-  private final ObservedTree.Replicas replicas = new ObservedTree.Replicas();
+  /** Those of the present tree. */
+  TreeLaws laws;
+  private final boolean hasLocalReads;
+  private ObservedTree.Replicas replicas = new ObservedTree.Replicas();
   private final Map<String, Gateway> gateways = new HashMap<>();
   private final Map<String, Throttle> throttles = new HashMap<>();
   private final List<SimulatedClient> clients = new ArrayList<>();
   private int lastValue;
+  private boolean wantsTree = true;
   /** Far below the real limit, so that short pipelines pause the reading too. */
   private int maxUnansweredFrames = 16;
 
@@ -97,7 +101,8 @@ final class ZooKeeperStory {
 
   ZooKeeperStory(World world, Setup setup) {
     this.world = world;
-    laws = new TreeLaws(world, setup.hasLocalReads());
+    hasLocalReads = setup.hasLocalReads();
+    laws = new TreeLaws(world, hasLocalReads);
     cluster = ClusterSimulation.of(world, VOTERS, setup.nodes() - VOTERS).config(setup.config())
         .with(node -> startService(node, setup));
     world.nodes().stream().limit(VOTERS).forEach(Node::start);
@@ -133,7 +138,7 @@ final class ZooKeeperStory {
 
       @Override
       public SortedSet<String> wantedGroups() {
-        return service.wantedGroups();
+        return wantsTree ? service.wantedGroups() : new TreeSet<>();
       }
     };
   }
@@ -161,6 +166,26 @@ final class ZooKeeperStory {
     Node node = world.node("n4");
     node.start();
     return node;
+  }
+
+  /** Deletes the tree's group as an operator would, and lets the nodes create a new one. The clients so far are forgotten. */
+  void recreateTree() {
+    silenceAll();
+    clients.clear();
+    restartAll(false);
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").deleteGroup(TreeClient.GROUP));
+    SessionLaws former = laws.sessions;
+    laws = new TreeLaws(world, hasLocalReads);
+    laws.sessions.follow(former);
+    replicas = new ObservedTree.Replicas();
+    restartAll(true);
+  }
+
+  private void restartAll(boolean withTree) {
+    wantsTree = withTree;
+    world.nodes().forEach(Node::crash);
+    world.nodes().forEach(Node::start);
+    advance(5_000);
   }
 
   Throttle throttle(Node node) {
