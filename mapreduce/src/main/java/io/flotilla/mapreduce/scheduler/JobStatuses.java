@@ -70,7 +70,7 @@ public final class JobStatuses {
   /** A job counts as running until its cleanup is finished. The cleanup itself is not shown. */
   private static JobStatus over(SchedulerState state, JobRecord job, JobResult result, PhaseSummary map, PhaseSummary reduce,
       Optional<Long> endedMillis) {
-    return status(state, job, endedMillis.isPresent() ? result.state() : State.RUNNING, phase(map), phase(reduce),
+    return status(state, job, endedMillis.isPresent() ? result.state() : State.RUNNING, phase(map, result), phase(reduce, result),
         map.counters().plus(reduce.counters()), result.failure(), List.of(map, reduce), endedMillis);
   }
 
@@ -95,8 +95,9 @@ public final class JobStatuses {
         record.backups() + counts.stream().mapToInt(AttemptCounts::backups).sum());
   }
 
-  private static PhaseStatus phase(PhaseSummary summary) {
-    double fraction = summary.tasks() == 0 ? 0 : (double) summary.done() / summary.tasks();
+  /** A phase without tasks is complete if the job has succeeded. Otherwise the job may not even have been planned. */
+  private static PhaseStatus phase(PhaseSummary summary, JobResult result) {
+    double fraction = result.state() == State.SUCCEEDED ? 1 : (double) summary.done() / Math.max(1, summary.tasks());
     return new PhaseStatus(summary.tasks(), summary.tasks() - summary.done(), 0, summary.done(), fraction, summary.retries(),
         summary.backups());
   }

@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the rules of the scheduler one by one. */
 class SchedulerTest {
@@ -40,6 +42,20 @@ class SchedulerTest {
 
     TaskWork.ReduceWork reduce = (TaskWork.ReduceWork) office.works.get(office.latest("job-1/r-00000"));
     assertThat(reduce.mapOutputs()).hasSize(3);
+  }
+
+  @ParameterizedTest(name = "{0} map tasks and {1} reduce tasks")
+  @CsvSource({"1, 0", "0, 1", "0, 0"})
+  void bothPhasesOfASuccessfulJobAreComplete(int maps, int reducers) {
+    Office office = new Office(1, 2, maps, reducers);
+    office.submit("a");
+    office.finishAll(Phase.MAP);
+    office.finishAll(Phase.REDUCE);
+    office.input(new SchedulerInput.OutputCommitted("job-1", Optional.empty()));
+
+    assertThat(office.status("job-1").state()).isEqualTo(State.SUCCEEDED);
+    assertThat(office.status("job-1").map().fraction()).isOne();
+    assertThat(office.status("job-1").reduce().fraction()).isOne();
   }
 
   @Test
