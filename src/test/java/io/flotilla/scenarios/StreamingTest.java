@@ -114,6 +114,23 @@ class StreamingTest {
     assertThat(outputOf(job)).containsExactly("once.sh\t");
   }
 
+  /** The system has a program {@code sum}, and bash has the builtin {@code test} and the keyword {@code time}. */
+  @ParameterizedTest
+  @CsvSource({"sum, sum", "sum, cat | sum", "sum, cd / && exec sum", "test, test", "time, time -p"})
+  void aSideFileRunsInsteadOfAProgramWithItsName(String name, String mapper) throws IOException {
+    ObjectNode job = job("a", mapper, 0);
+    job.putArray("files").add(Files.writeString(folder.resolve(name), "#!/bin/sh\nsed s/a/shipped/\n").toString());
+    assertThat(outputOf(job)).containsExactly("shipped\t");
+  }
+
+  @Test
+  void aSideFileCanCallTheProgramWithItsName() throws IOException {
+    ObjectNode job = job("a", "wc", 0);
+    String script = "#!/bin/sh\n[ -z \"$NESTED\" ] && NESTED=1 wc -l\n";
+    job.putArray("files").add(Files.writeString(folder.resolve("wc"), script).toString());
+    assertThat(outputOf(job)).map(String::strip).containsExactly("1");
+  }
+
   @Test
   void sideFilesAreLimited() throws IOException {
     ObjectNode job = job("a", "cat", 0);

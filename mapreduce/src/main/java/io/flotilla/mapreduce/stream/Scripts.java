@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.stream;
 
 import io.flotilla.mapreduce.api.TaskContext;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskException;
 import io.flotilla.mapreduce.job.TaskId;
@@ -13,13 +14,17 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Starts the commands of one attempt. Names and parameters reach them only as variables, so a shell never runs them. */
+/** Starts the commands of one attempt. Input names and parameters reach them only as variables, so a shell never runs them. */
 record Scripts(TaskWork work, MapReduceSettings settings, Runnable beat) {
+  /** A name that a program may have, and that means nothing else to a shell. */
+  private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w.+-]*");
+
   /** {@code source} is the input file of a mapper. */
   Script start(String role, String command, Optional<String> source, TaskContext<?, ?> context, Script.Pairs pairs) throws IOException {
     // Without pipefail, only the last command of a pipeline could fail the task.
-    ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(command));
+    ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(withSideFilesFirst(command)));
     for (Map.Entry<String, String> variable : variables(source).entrySet()) {
       builder.environment().put(variable.getKey(), encodable(variable.getValue()));
     }
@@ -31,6 +36,24 @@ record Scripts(TaskWork work, MapReduceSettings settings, Runnable beat) {
     } catch (IOException e) {
       throw new TaskException("%s cannot be started: %s".formatted(name, e.getMessage()), false);
     }
+  }
+
+  /**
+   * As in Hadoop, a side file is preferred to a program with its name. The folder cannot simply come first in {@code PATH}, because
+   * a script named {@code wc} that calls {@code wc} would then call itself.
+   */
+  private String withSideFilesFirst(String command) {
+    StringBuilder line = new StringBuilder();
+    String rest = command.stripLeading();
+    for (String file : work.spec().options().files()) {
+      String name = JobOptions.nameOf(file);
+      if (PLAIN_NAME.matcher(name).matches()) {
+        line.append("hash -p \"$PWD/%s\" %s; ".formatted(name, name));
+        // Otherwise a builtin or a keyword, such as "test" or "time", would still win.
+        rest = rest.replaceFirst("^" + Pattern.quote(name) + "(?=[\\s|;&<>]|$)", "./$0");
+      }
+    }
+    return line + rest;
   }
 
   /** Each variable has its current name in Hadoop, and the older one. The ids have Hadoop's form, because scripts take them apart. */
