@@ -168,14 +168,36 @@ class StreamingTest {
         .containsExactly("a\t");
   }
 
-  /** The first sleep is an orphan, and the second one has left the process group. */
+  /** The second death of the node fails the job. The two regular stops before them do not count. */
+  @Test
+  void attemptsThatDieWithTheirNodeFailTheJob() throws IOException {
+    Path starts = Files.createTempFile(folder, "starts", "");
+    JobRun run = JobRun.submit(cluster, job("a", "echo >> %1$s; [ $(wc -l < %1$s) -gt 4 ] || sleep 1000".formatted(starts), 0));
+    for (int start = 1; start <= 4; start++) {
+      int expected = start;
+      Await.until("start " + start, () -> Files.readAllLines(starts).size() == expected);
+      if (start <= 2) {
+        ProcessHandle.of(cluster.pid("n1")).orElseThrow().destroy();
+        Await.until("the node has stopped", () -> cluster.aliveIds().isEmpty());
+      } else {
+        cluster.kill("n1");
+      }
+      cluster.restart("n1");
+    }
+    run.awaitFailure("map task 0 failed 2 times", "the node died");
+    assertThat(Files.readAllLines(starts)).hasSize(4);
+  }
+
+  /** The first sleep is an orphan, the second one has left the process group, and the third one has done both. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void noProcessOutlivesItsJobOrItsNode(boolean killsNode) throws IOException {
     Path pids = Files.createTempFile(folder, "pids", "");
     JobRun run = JobRun.submit(cluster,
-        job("a", "exec >> %s; echo $PPID; echo $$; (sleep 1000 & echo $!); setsid sleep 1000 & echo $!; wait".formatted(pids), 0));
-    Await.until("the script runs", () -> Files.readAllLines(pids).size() == 4);
+        job("a", """
+            exec >> %s; echo $PPID; echo $$
+            (sleep 1000 & echo $!); setsid sleep 1000 & echo $!; (setsid sleep 1000 & echo $!); wait""".formatted(pids), 0));
+    Await.until("the script runs", () -> Files.readAllLines(pids).size() == 5);
     List<ProcessHandle> processes = Files.readAllLines(pids).stream().map(pid -> ProcessHandle.of(Long.parseLong(pid)).orElseThrow()).toList();
 
     if (killsNode) {

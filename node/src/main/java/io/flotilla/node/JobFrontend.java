@@ -115,20 +115,22 @@ final class JobFrontend implements ServiceFrontend {
         NodeHealth.throttlesOf(node).of(ClientPort.REST), NodeHealth.quotasOf(node), STORE_LIMIT, node.system().executionContext());
     JobObjects objects = new NodeObjects(node.self().id(), files.get());
     Optional<RecordStore> store = Optional.of(new RecordStore(client, objects));
-    NodeTaskRunner runner = runner(node.self().id(), client, store, () -> diskFloor(node));
+    long memoryBytes = memoryBytes();
+    NodeTaskRunner runner = runner(node, client, store, memoryBytes);
     JobPlanner planner = new FileJobPlanner(settings, runner, store,
         new ShardAdmin(node.groups(), node.planner(), node.clock()), objects, node::folderLevel);
-    long memoryBytes = memoryBytes();
     JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node, memoryBytes)), new JobMetrics(metrics));
     return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies(), node::folderLevel).routes());
   }
 
-  private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store, Supplier<DiskFloor> floor) {
+  private NodeTaskRunner runner(NodeContext node, KvClient client, Optional<RecordStore> store, long memoryBytes) {
+    String id = node.self().id();
     WorkFolder folder = settings.directory().isEmpty() ? new WorkFolder(dataFolder.resolve("mapreduce"))
-        : WorkFolder.within(Path.of(settings.directory()), node, dataFolder);
-    TaskEnvironment environment = new TaskEnvironment(settings, node, folder, store, floor);
+        : WorkFolder.within(Path.of(settings.directory()), id, dataFolder);
+    TaskEnvironment environment = new TaskEnvironment(settings, id, folder, store, () -> diskFloor(node));
     try {
-      return new NodeTaskRunner(client, environment, dataFolder.resolve(JAR_JOBS));
+      return new NodeTaskRunner(client, environment, dataFolder.resolve(JAR_JOBS),
+          () -> capacity(node, memoryBytes).taskMemoryBytes(), node::folderLevel);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }
@@ -140,16 +142,20 @@ final class JobFrontend implements ServiceFrontend {
     return new DiskFloor(dataFolder.toAbsolutePath().toString(), storeBytes + marginBytes);
   }
 
-  /** The number of task slots. Nodes on the same machine share its processors and its memory. */
   private int slots(NodeContext node, long memoryBytes) {
     if (NodeHealth.watchdogOf(node).disk().health() == Health.STALLED) {
       return 0; // Each task would hang until its timeout.
     }
+    return capacity(node, memoryBytes).slots();
+  }
+
+  /** Nodes on the same machine share its processors and its memory. */
+  private MapReduceSettings.Capacity capacity(NodeContext node, long memoryBytes) {
     String here = node.self().host() + ":";
     long neighbours = node.directory().latest().addresses().entrySet().stream()
         .filter(other -> !PeerId.isWitness(other.getKey()) && other.getValue().startsWith(here)).count();
     Runtime machine = Runtime.getRuntime();
-    return settings.slots(machine.availableProcessors(), memoryBytes, (int) Math.max(1, neighbours), machine.maxMemory());
+    return settings.capacity(machine.availableProcessors(), memoryBytes, (int) Math.max(1, neighbours), machine.maxMemory());
   }
 
   /** In a container, this is its limit. */

@@ -216,15 +216,20 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Restarts dead nodes with their original command lines. Does not wait until they are ready. */
   public void restart(Collection<String> ids) {
-    for (String id : ids) {
-      Node dead = nodes.get(id);
-      try {
-        Process process = new ProcessBuilder(dead.command()).directory(folder.getParent().toFile()).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("logs").resolve(id + ".out").toFile())).start();
-        nodes.put(id, new Node(process.toHandle(), dead.url(), dead.command()));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    ids.forEach(id -> restartBehind(id, List.of()));
+  }
+
+  /** Restarts a dead node through a program that replaces itself with the rest of its arguments. */
+  public void restartBehind(String id, List<String> prefix) {
+    Node dead = nodes.get(id);
+    List<String> command = new ArrayList<>(prefix);
+    command.addAll(dead.command());
+    try {
+      Process process = new ProcessBuilder(command).directory(folder.getParent().toFile()).redirectErrorStream(true)
+          .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("logs").resolve(id + ".out").toFile())).start();
+      nodes.put(id, new Node(process.toHandle(), dead.url(), dead.command()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -38,6 +38,7 @@ public final class JobService implements Service {
   private final Executor blocking;
   private final ClientTime time;
   private final KnownCoordinator coordinator = new KnownCoordinator();
+  private volatile boolean isStopping;
 
   /** Starts the service. It closes the engine's runner when it stops. */
   public JobService(NodeContext node, MapReduceSettings settings, Engine engine, MapReduceEvents events) {
@@ -45,7 +46,9 @@ public final class JobService implements Service {
     runner = engine.runner();
     blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     time = node.time();
-    node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, engine.slots(), runner, settings, node.clock(), coordinator,
+    // A closed runner cancels each attempt at once, and the coordinator would send the next one without a pause.
+    IntSupplier slots = () -> isStopping ? 0 : engine.slots().getAsInt();
+    node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, slots, runner, settings, node.clock(), coordinator,
         (to, report) -> node.send(to.node(), COORDINATOR, report))), MapReduceWorker.NAME);
     node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
         () -> new TreeSet<>(node.directory().latest().addresses().keySet()),
@@ -65,6 +68,7 @@ public final class JobService implements Service {
 
   @Override
   public CompletionStage<?> stop() {
+    isStopping = true;
     return CompletableFuture.runAsync(runner::close, blocking);
   }
 }

@@ -70,6 +70,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
   private static final int OUTCOMES_PER_REPORT = 4;
   private static final SupervisorStrategy RESTARTS = SupervisorStrategy.restartWithBackoff(Duration.ofMillis(500), Duration.ofSeconds(30), 0.2);
   private static final TaskProgress FINISHED = new TaskProgress(1, Counters.NONE, Optional.empty());
+  private static final TaskOutcome DIED =
+      new TaskOutcome.Failed("the node died while the task was running; it crashed, was killed or ran out of memory", Optional.empty(), false);
 
   private record Running(TaskWork work, long startedNanos, TaskProgress progress) {}
 
@@ -91,7 +93,15 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
     context.setLoggerName(MapReduceWorker.class);
     this.site = new WorkerSite(setup.node(), setup.clock().millis(), setup.settings().shuffleHost(), setup.runner().shufflePort(),
         setup.runner().shuffleSecret());
+    setup.runner().diedWithNode().forEach(this::failDeadAttempt);
     timers.startTimerWithFixedDelay(Beat.INSTANCE, setup.settings().heartbeatInterval());
+  }
+
+  /** Otherwise a task that kills its node would run again forever. The coordinator counts each attempt only once. */
+  private void failDeadAttempt(AttemptId attempt) {
+    context.getLog().warn("{}: {} was running when this node died", site, attempt);
+    known.computeIfAbsent(attempt.task().jobId(), _ -> new HashSet<>()).add(attempt);
+    ended.put(attempt, new EndedAttempt(attempt, DIED, 0));
   }
 
   /** Must be spawned under the user guardian with the name {@link #NAME}. */

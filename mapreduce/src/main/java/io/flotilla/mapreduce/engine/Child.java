@@ -6,6 +6,7 @@ import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
@@ -44,6 +45,7 @@ final class Child {
   private static final int MAX_SIGNAL = 64;
 
   private final Process process;
+  private final ProcessGroup group;
   private final Path folder;
   private final DataInputStream in;
   private final KvClient store;
@@ -58,12 +60,13 @@ final class Child {
   private volatile Optional<RecordPosition> exitPosition = Optional.empty();
   private volatile long heardNanos = System.nanoTime();
 
-  private Child(Process process, Path folder, KvClient store, TaskObjects objects, Executor threads) {
+  private Child(Process process, ProcessGroup group, Path folder, ChildPool.Host host) {
     this.process = process;
+    this.group = group;
     this.folder = folder;
-    this.store = store;
-    this.objects = objects;
-    this.threads = threads;
+    this.store = host.store();
+    this.objects = host.objects();
+    this.threads = host.threads();
     this.in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
   }
 
@@ -77,12 +80,14 @@ final class Child {
   }
 
   /** Starts a child, and does not wait until it is ready. Its output goes to the log. */
-  static Child launch(ProcessBuilder command, JobLog log, ChildPool.Host host) throws IOException {
-    Process process = command.start();
+  static Child launch(MapReduceSettings settings, JobFiles files, JobLog log, ChildPool.Host host) throws IOException {
+    ProcessGroup group = ProcessGroup.create();
+    Path folder = files.newWorkingFolder();
+    Process process = ChildCommand.of(settings, files, group).directory(folder.toFile()).start();
     Thread.ofPlatform().daemon().name("child-log").start(() -> copy(process.getErrorStream(), log));
-    Child child = new Child(process, command.directory().toPath(), host.store(), host.objects(), host.threads());
+    Child child = new Child(process, group, folder, host);
     TaskEnvironment node = host.environment();
-    child.tell(new ChildMessage.Begin(node.settings().withoutTlsKey(), node.node(), node.folder().root().toAbsolutePath().toString()));
+    child.tell(new ChildMessage.Begin(settings.withoutTlsKey(), node.node(), node.folder().root().toAbsolutePath().toString()));
     return child;
   }
 
@@ -134,6 +139,11 @@ final class Child {
     return folder;
   }
 
+  /** Whether the process is this child, or one that it has started. */
+  boolean owns(LinuxProcess other) {
+    return group.contains(process.pid(), other);
+  }
+
   boolean isAlive() {
     return process.isAlive();
   }
@@ -175,6 +185,7 @@ final class Child {
       List<ProcessHandle> others = process.descendants().toList(); // Some may have left the process group.
       process.toHandle().destroyForcibly(); // Process would also close the pipes, and so wait for a write in progress.
       others.forEach(ProcessHandle::destroyForcibly);
+      group.killOthers(process.pid());
     }
   }
 

@@ -23,6 +23,7 @@ final class ChildAttempt {
 
   private final TaskEnvironment environment;
   private final ChildPool pool;
+  private final AttemptFiles files;
   private final TaskWork work;
   private final Consumer<TaskProgress> progress;
   private final Duration timeout;
@@ -30,9 +31,10 @@ final class ChildAttempt {
   private volatile boolean isCancelled;
   private volatile long heardNanos = System.nanoTime();
 
-  ChildAttempt(TaskEnvironment environment, ChildPool pool, TaskWork work, Consumer<TaskProgress> progress) {
+  ChildAttempt(TaskEnvironment environment, ChildPool pool, AttemptFiles files, TaskWork work, Consumer<TaskProgress> progress) {
     this.environment = environment;
     this.pool = pool;
+    this.files = files;
     this.work = work;
     this.progress = progress;
     this.timeout = work.spec().options().taskTimeoutOr(environment.settings().taskTimeout());
@@ -45,12 +47,14 @@ final class ChildAttempt {
   /** Blocks until the attempt has ended. */
   void carryOut() {
     TaskOutcome ending = run();
+    files.remove(work.id());
     outcome.complete(isCancelled ? new TaskOutcome.Cancelled() : ending);
     left.complete(null);
   }
 
   private TaskOutcome run() {
     try {
+      files.add(work.id());
       TaskOutcome ending = runIn(pool.take());
       return ending instanceof TaskOutcome.Failed(var reason, var at, var isLasting)
           ? new TaskOutcome.Failed(pool.withLog(withHeap(reason)), at, isLasting) : ending;

@@ -33,9 +33,9 @@ final class ChildCommand {
   private ChildCommand() {}
 
   /** Blocks, because it may have to unpack libraries into {@code files}. */
-  static ProcessBuilder of(MapReduceSettings settings, JobFiles files) throws IOException {
+  static ProcessBuilder of(MapReduceSettings settings, JobFiles files, ProcessGroup group) throws IOException {
     boolean hasJar = files.jar().isPresent();
-    List<String> command = new ArrayList<>(ProcessGroup.prefix());
+    List<String> command = new ArrayList<>(group.prefix());
     command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + (hasJar ? settings.childHeapBytes() : settings.builtInHeapBytes()), "-XX:+UseSerialGC", "-XX:-UsePerfData",
         "-Xlog:disable", "-Xlog:all=warning:stderr", "-XX:+DisplayVMOutputToStderr", // Standard output carries the messages.
@@ -46,7 +46,7 @@ final class ChildCommand {
     if (hosts != null) { // A reducer fetches from the names that its node resolves.
       command.add("-D%s=%s".formatted(HOSTS_FILE, Path.of(hosts).toAbsolutePath()));
     }
-    command.addAll(List.of("-cp", classPath(files), ChildMain.class.getName()));
+    command.addAll(List.of("-cp", classPath(files), ChildMain.class.getName(), Long.toString(group.tag())));
 
     ProcessBuilder builder = new ProcessBuilder(command);
     // Jars may depend on any other variable of the node.

@@ -36,6 +36,7 @@ public final class ChildMain {
 
   private final DataInputStream in;
   private final OutputStream out;
+  private final ProcessGroup group;
   private final StoreOfNode store = new StoreOfNode(this::send);
   private final ObjectsOfNode objects = new ObjectsOfNode(this::send);
   private final ScheduledExecutorService clock =
@@ -46,9 +47,10 @@ public final class ChildMain {
   private volatile DiskFloor floor = DiskFloor.NONE;
   private volatile Optional<Request> current = Optional.empty();
 
-  private ChildMain(DataInputStream in, OutputStream out, ChildMessage.Begin begin) {
+  private ChildMain(DataInputStream in, OutputStream out, ProcessGroup group, ChildMessage.Begin begin) {
     this.in = in;
     this.out = out;
+    this.group = group;
     TaskEnvironment environment = new TaskEnvironment(begin.settings(), begin.node(), new WorkFolder(Path.of(begin.folder())),
         Optional.of(new RecordStore(store, objects)), () -> floor);
     // The job's jar is on the class path.
@@ -58,13 +60,13 @@ public final class ChildMain {
     this.probe = new LocalJobProbe(environment.settings(), environment.store(), loader);
   }
 
-  /** Started only by a {@link ChildPool}. */
+  /** Started only by a {@link ChildPool}. The argument is the tag of its {@link ProcessGroup}. */
   public static void main(String[] args) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)));
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     System.setIn(InputStream.nullInputStream());
     System.setOut(System.err);
-    new ChildMain(in, out, (ChildMessage.Begin) ChildMessage.read(in)).serve();
+    new ChildMain(in, out, new ProcessGroup(Long.parseLong(args[0])), (ChildMessage.Begin) ChildMessage.read(in)).serve();
   }
 
   private void serve() {
@@ -95,9 +97,10 @@ public final class ChildMain {
   }
 
   /** Exits at once, without running shutdown hooks or waiting for the job's code. */
-  private static void leave() {
+  private void leave() {
     try {
       ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+      group.killOthers(ProcessHandle.current().pid());
     } finally {
       Runtime.getRuntime().halt(0);
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * The children of one user's job on this node, or those of all built-in jobs. Each child runs one request at a time, and is reused
@@ -39,8 +40,10 @@ final class ChildPool {
    * @param root the folder for their files and logs
    * @param threads may block
    * @param beforeLaunch makes room for another JVM
+   * @param taskMemoryBytes the limit for a new child and its processes
    */
-  record Host(TaskEnvironment environment, Path root, KvClient store, Executor threads, Runnable beforeLaunch) {
+  record Host(TaskEnvironment environment, Path root, KvClient store, Executor threads, Runnable beforeLaunch,
+      LongSupplier taskMemoryBytes, MemoryWatch memory) {
     TaskObjects objects() {
       return environment.store().map(RecordStore::objects).orElse(NodeObjects.OFF);
     }
@@ -50,7 +53,7 @@ final class ChildPool {
   private final JobFiles files;
   private final Path logs;
   private final JobLog log;
-  private final Duration idleLimit;
+  private final boolean runsUserCode;
   private final Deque<Child> idle = new ArrayDeque<>();
   private final Set<Child> all = new HashSet<>();
 
@@ -59,7 +62,7 @@ final class ChildPool {
     this.files = new JobFiles(host.root().resolve(RUNNING).resolve(name), spec, host.objects());
     this.logs = host.root().resolve("logs");
     this.log = new JobLog(logs, name, LOG_BYTES);
-    this.idleLimit = spec.runsUserCode() ? IDLE_LIMIT : BUILT_IN_IDLE_LIMIT;
+    this.runsUserCode = spec.runsUserCode();
   }
 
   /** Adds the path of the log to the reason of a failure. */
@@ -75,7 +78,11 @@ final class ChildPool {
     }
     files.fetch();
     host.beforeLaunch().run();
-    Child child = Child.launch(ChildCommand.of(host.environment().settings(), files).directory(files.newWorkingFolder().toFile()), log, host);
+    long memoryBytes = host.taskMemoryBytes().getAsLong();
+    Child child = Child.launch(host.environment().settings().withTaskMemory(memoryBytes), files, log, host);
+    if (runsUserCode) { // The heap's limit is enough for a built-in job.
+      host.memory().add(child, memoryBytes);
+    }
     synchronized (this) {
       all.add(child);
     }
@@ -95,7 +102,7 @@ final class ChildPool {
   }
 
   synchronized void giveBack(Child child) {
-    child.allowSilence(idleLimit);
+    child.allowSilence(runsUserCode ? IDLE_LIMIT : BUILT_IN_IDLE_LIMIT);
     idle.addFirst(child);
   }
 
@@ -104,6 +111,7 @@ final class ChildPool {
     all.forEach(Child::endIfSilent);
     for (Child ended : all.stream().filter(child -> !child.isAlive()).toList()) {
       all.remove(ended);
+      ended.kill("has ended"); // It may have left processes.
       host.threads().execute(() -> files.removeWorkingFolder(ended.folder()));
     }
   }

@@ -33,6 +33,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,8 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
   private final TaskEnvironment environment;
   private final SegmentServer server;
   private final ChildPool.Host host;
+  private final AttemptFiles attemptFiles;
+  private final MemoryWatch memory = new MemoryWatch();
   private final Map<String, ChildPool> pools = new ConcurrentHashMap<>();
   private final Map<AttemptId, ChildAttempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("child-task").factory());
@@ -59,14 +63,18 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
    * Removes the files that an earlier run of this node has left, and starts to serve map output.
    *
    * @param folder for the jars and the logs of jobs
+   * @param taskMemoryBytes the limit for each task, read whenever a child starts
+   * @param level of the data folder
    * @throws IOException if a folder cannot be written, or the shuffle's host is not an address of this machine
    */
-  public NodeTaskRunner(KvClient store, TaskEnvironment environment, Path folder) throws IOException {
+  public NodeTaskRunner(KvClient store, TaskEnvironment environment, Path folder, LongSupplier taskMemoryBytes, IntSupplier level)
+      throws IOException {
     environment.folder().clear();
     Folders.remove(folder.resolve(ChildPool.RUNNING));
     MapReduceSettings settings = environment.settings();
     this.environment = environment;
-    this.host = new ChildPool.Host(environment, folder, store, this::executeUnlessClosed, this::evictIdleChild);
+    this.host = new ChildPool.Host(environment, folder, store, this::executeUnlessClosed, this::evictIdleChild, taskMemoryBytes, memory);
+    this.attemptFiles = new AttemptFiles(folder.resolve("attempts"), level);
     this.server = SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(),
         settings.tls().map(TlsFiles::new));
     Background.repeat("The check of jobs' JVMs", clock, LOOK_INTERVAL, () -> look(System.nanoTime()));
@@ -74,7 +82,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
 
   @Override
   public CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress) {
-    ChildAttempt attempt = new ChildAttempt(environment, poolOf(work.id().task().jobId(), work.spec()), work, progress);
+    ChildAttempt attempt = new ChildAttempt(environment, poolOf(work.id().task().jobId(), work.spec()), attemptFiles, work, progress);
     attempts.put(work.id(), attempt);
     try {
       threads.execute(() -> {
@@ -85,6 +93,11 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
       attempt.outcome.complete(new TaskOutcome.Cancelled()); // The node stops, and its worker ends only after this runner.
     }
     return attempt.outcome;
+  }
+
+  @Override
+  public List<AttemptId> diedWithNode() {
+    return attemptFiles.died();
   }
 
   @Override
@@ -101,6 +114,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     Background.watch("The removal of a job's files", CompletableFuture.allOf(left).thenRunAsync(() -> {
       endPool(jobId);
       environment.folder().removeJob(jobId);
+      attemptFiles.removeJob(jobId);
     }, this::executeUnlessClosed));
   }
 
@@ -127,7 +141,8 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     clock.shutdownNow();
     threads.shutdown();
     attempts.values().forEach(ChildAttempt::cancel);
-    try (server) {
+    attempts.keySet().forEach(attemptFiles::remove); // An attempt that waits for the store may end too late.
+    try (server; memory) {
       if (!threads.awaitTermination(LAST_WORK.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("some children are still running, or their files could not be removed in time");
       }

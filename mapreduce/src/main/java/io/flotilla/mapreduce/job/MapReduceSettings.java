@@ -12,16 +12,17 @@ import java.util.Optional;
  * @param defaultReducers 0: one for each slot
  * @param taskTimeout how long an attempt may make no progress
  * @param directory empty: in the node's data folder
- * @param fixedSlots how many attempts this node runs at once; empty: see {@link #slots}
+ * @param fixedSlots how many attempts this node runs at once; empty: see {@link #capacity}
  * @param shuffleHost address at which other nodes fetch this node's map output
  * @param shuffleBindHost address on which this node listens for them
  * @param shufflePort 0: any free port
  * @param childHeapBytes maximum heap of each JVM that runs tasks
+ * @param fixedTaskMemoryBytes for such a JVM and its processes together; empty: see {@link #capacity}
  */
 public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defaultReducers, int maxRecordBytes,
     OversizedRecords oversizedRecords, int sortBufferBytes, int mergeFactor, Duration taskTimeout, String directory,
     Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, String shuffleBindHost,
-    int shufflePort, Optional<TlsSettings> tls, long childHeapBytes) {
+    int shufflePort, Optional<TlsSettings> tls, long childHeapBytes, Optional<Long> fixedTaskMemoryBytes) {
   private static final String BLOCK = "flotilla.mapreduce";
   /** Number of missed heartbeats after which a worker or a coordinator is suspected to be dead. */
   private static final int SUSPECT_HEARTBEATS = 3;
@@ -31,6 +32,10 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   private static final long MIB = 1024 * KIB;
   /** What a child needs besides its heap. */
   private static final long JVM_BYTES = 128 * MIB;
+  /** What a task may use by default besides its JVM. */
+  private static final long SCRIPT_BYTES = 512 * MIB;
+  /** What a node needs besides its heap and its socket buffers. */
+  private static final long NODE_BYTES = 512 * MIB;
 
   /** What to do with a record over the size limit. */
   public enum OversizedRecords {
@@ -52,7 +57,15 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   public record Scheduling(long suspectMillis, long workerTimeoutMillis, long adoptionMillis, int maxAttempts, int badRecordAttempts,
       int maxLosses, int chunkBytes, long backupAfterMillis, int maxMessageBytes) {}
 
+  /** How many tasks a node runs at once, and how much memory each of them may use. */
+  public record Capacity(int slots, long taskMemoryBytes) {}
+
   public MapReduceSettings {
+    long childBytes = builtInHeapBytes(childHeapBytes, sortBufferBytes) + JVM_BYTES;
+    if (fixedTaskMemoryBytes.isPresent() && fixedTaskMemoryBytes.get() < childBytes) {
+      throw new IllegalArgumentException("%s.task-memory (%d bytes) must be at least %d bytes, which a JVM needs with this child.heap and sort-buffer"
+          .formatted(BLOCK, fixedTaskMemoryBytes.get(), childBytes));
+    }
     if (minSplitBytes > maxSplitBytes) {
       throw tooLarge("split-size.min", minSplitBytes + " bytes", "split-size.max", maxSplitBytes + " bytes");
     }
@@ -90,7 +103,8 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         reader.anyText(reader.anyText("shuffle.bind-host").isEmpty() ? "shuffle.host" : "shuffle.bind-host"),
         reader.integer("shuffle.port", 0, SettingsReader.MAX_PORT),
         TlsSettings.ofRemoting(config),
-        reader.size("child.heap", 8 * MIB, Long.MAX_VALUE));
+        reader.size("child.heap", 8 * MIB, Long.MAX_VALUE),
+        reader.isAuto("task-memory") ? Optional.empty() : Optional.of(reader.size("task-memory", 1, Long.MAX_VALUE)));
   }
 
   private static int maxMessageBytes(SettingsReader reader) {
@@ -115,26 +129,40 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
 
   /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */
   public MapReduceSettings withoutTlsKey() {
+    return with(tls.map(TlsSettings::withoutKey), fixedTaskMemoryBytes);
+  }
+
+  public MapReduceSettings withTaskMemory(long bytes) {
+    return with(tls, Optional.of(bytes));
+  }
+
+  private MapReduceSettings with(Optional<TlsSettings> nextTls, Optional<Long> nextTaskMemoryBytes) {
     return new MapReduceSettings(minSplitBytes, maxSplitBytes, defaultReducers, maxRecordBytes, oversizedRecords,
         sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost, shuffleBindHost,
-        shufflePort, tls.map(TlsSettings::withoutKey), childHeapBytes);
+        shufflePort, nextTls, childHeapBytes, nextTaskMemoryBytes);
   }
 
   /**
-   * Returns the number of slots of this node.
+   * Divides the memory that the node does not need among its tasks. There is always one slot, with room for a JVM.
    *
    * @param processors of the machine. All nodes on the machine share them
    * @param memoryBytes of the machine or the container
-   * @param heapBytes of this node. Half as much again is set aside for its buffers and its database
+   * @param heapBytes of this node. Half as much again is set aside for its socket buffers
    */
-  public int slots(int processors, long memoryBytes, int nodesOnMachine, long heapBytes) {
-    int byProcessors = Math.ceilDiv(processors, nodesOnMachine);
-    long byMemory = (memoryBytes / nodesOnMachine - heapBytes / 2 * 3) / (builtInHeapBytes() + JVM_BYTES);
-    return fixedSlots.orElse(Math.clamp(byMemory, 1, byProcessors));
+  public Capacity capacity(int processors, long memoryBytes, int nodesOnMachine, long heapBytes) {
+    long roomBytes = memoryBytes / nodesOnMachine - heapBytes / 2 * 3 - NODE_BYTES;
+    long childBytes = builtInHeapBytes() + JVM_BYTES;
+    long wantedBytes = fixedTaskMemoryBytes.orElse(childBytes + SCRIPT_BYTES);
+    int slots = fixedSlots.orElse(Math.clamp(roomBytes / wantedBytes, 1, Math.ceilDiv(processors, nodesOnMachine)));
+    return new Capacity(slots, fixedTaskMemoryBytes.orElse(Math.max(childBytes, Math.min(roomBytes / slots, wantedBytes))));
   }
 
   /** The heap for jobs without a jar. It always holds a growing sort buffer, and the dictionary of an xz file. */
   public long builtInHeapBytes() {
+    return builtInHeapBytes(childHeapBytes, sortBufferBytes);
+  }
+
+  private static long builtInHeapBytes(long childHeapBytes, int sortBufferBytes) {
     return Math.max(childHeapBytes, 4L * sortBufferBytes + 96 * MIB);
   }
 

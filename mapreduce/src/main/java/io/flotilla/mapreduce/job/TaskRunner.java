@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.job;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -16,6 +17,9 @@ public interface TaskRunner extends AutoCloseable {
    *     {@code flotilla.mapreduce.task-timeout} fails too, so the caller needs no timeout of its own
    */
   CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress);
+
+  /** The attempts that were running when an earlier process of this node ended without {@link #close}. Known until their jobs end. */
+  List<AttemptId> diedWithNode();
 
   /** Ends an attempt, even one in an endless loop. Its outcome is {@link TaskOutcome.Cancelled}, unless it has already ended. */
   void cancel(AttemptId id);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -15,6 +16,7 @@ import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
@@ -43,12 +45,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.jar.JarOutputStream;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,11 +92,13 @@ class NodeTaskRunnerTest {
 
   private NodeTaskRunner runner(String settings, KvClient store) {
     Config config = ConfigFactory.parseString(settings
-        + ", flotilla.mapreduce { child.heap = 32 MiB, sort-buffer = 2 MiB, max-record-size = 1 MiB }").withFallback(ConfigFactory.load());
+        + ", flotilla.mapreduce { child.heap = 32 MiB, sort-buffer = 2 MiB, max-record-size = 1 MiB, task-memory = 256 MiB }")
+        .withFallback(ConfigFactory.load());
     TaskEnvironment environment =
         new TaskEnvironment(MapReduceSettings.from(config), "n1", new WorkFolder(folder.resolve("work")), Optional.empty(), () -> DiskFloor.NONE);
     try {
-      return new NodeTaskRunner(store, environment, folder.resolve("node"));
+      return new NodeTaskRunner(store, environment, folder.resolve("node"), environment.settings().fixedTaskMemoryBytes()::orElseThrow,
+          () -> Level.HIGHEST);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -228,6 +235,79 @@ class NodeTaskRunnerTest {
     assertThat(failure.lasting()).isFalse();
     pid(await(other));
     pid(run(map("job-1", "a")));
+  }
+
+  private TaskWork script(String mapper) {
+    JobOptions options = new JobOptions(Optional.of(mapper), Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
+        Optional.empty(), false);
+    return map("job-1", new JobSpec(JobOptions.STORED_STREAM, List.of("/in"), folder + "/out", 1, options.addedTo(Map.of()),
+        Optional.empty()), "a");
+  }
+
+  private static void assertExceedsItsMemory(TaskOutcome outcome) {
+    assertThat(failed(outcome).reason()).containsPattern("used \\d+ MiB").contains("flotilla.mapreduce.task-memory", "256 MiB");
+    assertThat(failed(outcome).at()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnabledOnOs(OS.LINUX)
+  @ValueSource(strings = {
+      "$hold 400",
+      "for i in 1 2 3 4; do $hold 100 & done; wait",
+      "(env -i PATH=\"$PATH\" setsid $hold 400 &); sleep 60",
+      "ulimit -m 1000000; ($hold 400 &); sleep 60",
+      "$hold 400 shared"})
+  void allProcessesOfAScriptShareOneMemoryLimit(String mapper) throws IOException {
+    Path pids = folder.resolve("pids");
+    Path hold = Files.writeString(folder.resolve("hold.py"), """
+        import mmap, os, sys, time
+        with open('%s', 'a') as pids:
+            print(os.getpid(), file=pids)
+        held = mmap.mmap(-1, int(sys.argv[1]) << 20, mmap.MAP_SHARED if 'shared' in sys.argv else mmap.MAP_PRIVATE)
+        for page in range(0, len(held), 4096):
+            held[page] = 1
+        time.sleep(60)
+        """.formatted(pids));
+
+    assertExceedsItsMemory(run(script("hold='python3 %s'; %s".formatted(hold, mapper))));
+    for (String pid : Files.readAllLines(pids)) {
+      await(pid + " has ended", () -> ProcessHandle.of(Long.parseLong(pid)).flatMap(process -> process.info().command()).isEmpty());
+    }
+  }
+
+  @ParameterizedTest
+  @EnabledOnOs(OS.LINUX)
+  @ValueSource(strings = {"native", "spawn"})
+  void theMemoryLimitAlsoHoldsForAJar(String line) {
+    assertExceedsItsMemory(run(map("job-1", line)));
+  }
+
+  /** Address space, mapped files, and pages that forks share. The child of {@code posix_spawn} even uses its parent's pages. */
+  @ParameterizedTest
+  @EnabledOnOs(OS.LINUX)
+  @ValueSource(strings = {
+      "held = mmap.mmap(-1, 2 << 30, mmap.MAP_PRIVATE); time.sleep(0.5)",
+      "f = open('f', 'w+'); f.truncate(400 << 20); held = mmap.mmap(f.fileno(), 0); held.find(b'x'); time.sleep(0.5)",
+      "held = b'x' * (100 << 20); os.fork(); os.fork(); time.sleep(0.5)",
+      "held = b'x' * (140 << 20); os.mkfifo('f'); os.system('(sleep 0.5; : > f) &');"
+          + " os.posix_spawnp('true', ['true'], {}, file_actions=[(os.POSIX_SPAWN_OPEN, 0, 'f', os.O_RDONLY, 0)])"})
+  void memoryThatAScriptDoesNotHoldIsNotCounted(String python) {
+    assertThat(run(script("python3 -c \"import mmap, os, time; %s\"".formatted(python)))).isInstanceOf(TaskOutcome.MapDone.class);
+  }
+
+  /** By default, a JVM sizes its heap for the whole machine. */
+  @Test
+  void aScriptInJavaCollectsItsGarbageWithinTheLimit() throws IOException {
+    Path source = Files.writeString(folder.resolve("Garbage.java"), """
+        void main() {
+          byte[][] latest = new byte[100][];
+          for (int i = 0; i < 20_000; i++) {
+            latest[i % 100] = new byte[100_000];
+          }
+        }""");
+    assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, source.toString())).isZero();
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    assertThat(run(script("'%s' -cp %s Garbage".formatted(java, folder)))).isInstanceOf(TaskOutcome.MapDone.class);
   }
 
   /** On a slow machine the timeout may also end an attempt that is still starting. The test then repeats that attempt. */

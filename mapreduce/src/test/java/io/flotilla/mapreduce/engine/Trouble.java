@@ -10,9 +10,11 @@ import io.flotilla.mapreduce.api.Reducer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,8 @@ public final class Trouble implements Job<Long, String, String, Long, String, Lo
       case "loop" -> loop();
       case "park" -> LockSupport.park();
       case "eat" -> eat();
+      case "native" -> holdNativeMemory();
+      case "spawn" -> new ProcessBuilder("python3", "-c", "import time; held = b'x' * (400 << 20); time.sleep(60)").start().onExit().join();
       case "print" -> {
         System.out.println("printed on standard output");
         System.err.println("printed on standard error");
@@ -79,6 +83,14 @@ public final class Trouble implements Job<Long, String, String, Long, String, Lo
     long turns = 0;
     while (turns >= 0) {
       turns = (turns + 1) & Long.MAX_VALUE;
+    }
+  }
+
+  /** Unlike direct buffers, this arena has no limit in the JVM. */
+  private static void holdNativeMemory() {
+    try (Arena arena = Arena.ofConfined()) {
+      arena.allocate(400 << 20).fill((byte) 1);
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(60));
     }
   }
 

@@ -20,18 +20,28 @@ class MapReduceSettingsTest {
   @ParameterizedTest(name = "{1} nodes on a machine with {0} processors: {2} slots each")
   @CsvSource({"2, 3, 1", "2, 1, 2", "8, 3, 3", "1, 5, 1"})
   void theProcessorsOfAMachineAreDividedAmongItsNodes(int processors, int nodes, int slots) {
-    assertThat(TestSettings.with().slots(processors, Long.MAX_VALUE, nodes, 1 << 29)).isEqualTo(slots);
+    assertThat(TestSettings.with().capacity(processors, Long.MAX_VALUE, nodes, 1 << 29).slots()).isEqualTo(slots);
   }
 
-  @ParameterizedTest(name = "tasks with buffers of 64 MiB in a heap of {0} MiB: {1} at once")
-  @CsvSource({"512, 1, 512, 1", "2048, 1, 1024, 1", "4096, 1, 512, 6", "8192, 3, 512, 3", "65536, 3, 512, 22"})
-  void eachSlotNeedsTheMemoryOfAChild(long memoryMiB, int nodes, long heapMiB, int slots) {
-    assertThat(TestSettings.with().slots(64, memoryMiB << 20, nodes, heapMiB << 20)).isEqualTo(slots);
+  @ParameterizedTest(name = "{0}, with {1} MiB for {2} nodes with a heap of {3} MiB: {4} slots of {5} MiB")
+  @CsvSource({
+      "slots = auto,          512, 1,  512,  1,  512",
+      "slots = auto,         2048, 1,  512,  1,  768",
+      "slots = auto,         4096, 1, 1024,  2, 1024",
+      "slots = auto,         8192, 3,  512,  1, 1024",
+      "slots = auto,        65536, 3,  512, 20, 1024",
+      "slots = 3,            4352, 1, 1024,  3,  768",
+      "child.heap = 2 GiB,   8192, 1, 1024,  2, 2688",
+      "task-memory = 512 MiB, 4096, 1, 1024, 4,  512",
+      "task-memory = 3 GiB,  4096, 1, 1024,  1, 3072"})
+  void tasksShareTheMemoryThatTheNodeDoesNotNeed(String line, long memoryMiB, int nodes, long heapMiB, int slots, long taskMiB) {
+    assertThat(TestSettings.with(line).capacity(64, memoryMiB << 20, nodes, heapMiB << 20))
+        .isEqualTo(new MapReduceSettings.Capacity(slots, taskMiB << 20));
   }
 
   @Test
   void aConfiguredNumberOfSlotsIsUsed() {
-    assertThat(TestSettings.with("slots = 5").slots(2, 1, 3, 1)).isEqualTo(5);
+    assertThat(TestSettings.with("slots = 5").capacity(2, 1, 3, 1).slots()).isEqualTo(5);
   }
 
   @ParameterizedTest(name = "{0} is refused: {1}")
@@ -44,6 +54,7 @@ class MapReduceSettingsTest {
       "merge-factor = 1        | flotilla.mapreduce.merge-factor = 1: must be a whole number from 2 to 1000",
       "sort-buffer = lots      | flotilla.mapreduce.sort-buffer = lots: must be a size from 2",
       "task-timeout = 0 s      | flotilla.mapreduce.task-timeout = 0 s: must be a duration from 100 to 86400000 ms",
+      "task-memory = 500 MiB   | flotilla.mapreduce.task-memory (524288000 bytes) must be at least 536870912 bytes",
       "slots = many            | flotilla.mapreduce.slots = many",
       "max-attempts = 0        | max-attempts = 0: must be a whole number from 1 to 1000",
       "bad-record-attempts = 9 | bad-record-attempts = 9: must be a whole number from 0 to 4",

@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.mapreduce.job.TaskWork;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -54,6 +55,11 @@ final class FakeRunner implements TaskRunner {
     started.add(work);
     play.apply(work).ifPresent(outcome::complete);
     return outcome;
+  }
+
+  @Override
+  public List<AttemptId> diedWithNode() {
+    return List.of();
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -61,6 +62,7 @@ public final class MapReduceSimulation {
   private final int maps;
   private final int reducers;
   private final Map<String, PlayedTasks> runners = new HashMap<>();
+  private final Map<String, JobService> services = new HashMap<>();
   private final Map<AttemptId, String> begun = new LinkedHashMap<>();
   private final SortedMap<String, SortedMap<Integer, Set<Integer>>> parts = new TreeMap<>();
   private final Set<String> committed = new HashSet<>();
@@ -101,9 +103,28 @@ public final class MapReduceSimulation {
   }
 
   private JobService startService(NodeContext node) {
-    PlayedTasks runner = new PlayedTasks(this, world.node(node.self().id()), node.newRandom());
+    PlayedTasks runner = new PlayedTasks(this, world.node(node.self().id()), node.newRandom(),
+        Optional.ofNullable(runners.get(node.self().id())));
     runners.put(node.self().id(), runner);
-    return new JobService(node, settings, new JobService.Engine(runner, new PlayedPlanner(), () -> SLOTS), MapReduceEvents.NONE);
+    JobService service = new JobService(node, settings, new JobService.Engine(runner, new PlayedPlanner(), () -> SLOTS), MapReduceEvents.NONE);
+    services.put(node.self().id(), service);
+    return service;
+  }
+
+  /** Stops a node as SIGTERM does. Its last messages may be lost. */
+  public void stop(Node node) {
+    CompletableFuture<?> stopped = services.get(node.id()).stop().toCompletableFuture();
+    require(world.kernel().until(stopped::isDone, START_LIMIT), "Progress", "%s does not stop", node);
+    node.crash();
+  }
+
+  /** The node that has started the latest attempt. */
+  public Node latestWorker() {
+    return world.node(List.copyOf(begun.values()).getLast());
+  }
+
+  public int maxAttempts() {
+    return settings.scheduling().maxAttempts();
   }
 
   /** Asks the node that leads {@code meta} to hand it over, and with it the coordination. Does not wait. */

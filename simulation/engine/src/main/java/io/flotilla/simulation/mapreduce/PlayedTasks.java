@@ -11,9 +11,11 @@ import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +37,13 @@ final class PlayedTasks implements TaskRunner {
   private final RandomGenerator random;
   private final Map<AttemptId, CompletableFuture<TaskOutcome>> running = new LinkedHashMap<>();
   private final Set<AttemptId> outputs = new HashSet<>();
+  private final List<AttemptId> died = new ArrayList<>();
+  /** Like the files of the real runner, these outlast a crash. */
+  private final Set<AttemptId> unfinished = new LinkedHashSet<>();
 
-  PlayedTasks(MapReduceSimulation simulation, Node node, RandomGenerator random) {
+  PlayedTasks(MapReduceSimulation simulation, Node node, RandomGenerator random, Optional<PlayedTasks> beforeRestart) {
+    beforeRestart.ifPresent(before -> died.addAll(before.unfinished));
+    unfinished.addAll(died);
     this.simulation = simulation;
     this.node = node;
     this.incarnation = node.incarnation();
@@ -47,6 +54,7 @@ final class PlayedTasks implements TaskRunner {
   public CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress) {
     CompletableFuture<TaskOutcome> outcome = new CompletableFuture<>();
     running.put(work.id(), outcome);
+    unfinished.add(work.id());
     simulation.began(work, node);
     world().after(simulation.duration(work, random), () -> {
       if (isAlive() && running.containsKey(work.id())) {
@@ -107,7 +115,13 @@ final class PlayedTasks implements TaskRunner {
 
   private void end(AttemptId attempt, TaskOutcome outcome) {
     CompletableFuture<TaskOutcome> waiting = running.remove(attempt);
+    unfinished.remove(attempt);
     boolean _ = waiting.complete(outcome);
+  }
+
+  @Override
+  public List<AttemptId> diedWithNode() {
+    return List.copyOf(died);
   }
 
   @Override
@@ -122,6 +136,7 @@ final class PlayedTasks implements TaskRunner {
   @Override
   public void jobEnded(String jobId) {
     outputs.removeIf(attempt -> attempt.task().jobId().equals(jobId));
+    unfinished.removeIf(attempt -> attempt.task().jobId().equals(jobId));
     List.copyOf(running.keySet()).stream().filter(attempt -> attempt.task().jobId().equals(jobId)).forEach(this::cancel);
   }
 
@@ -131,7 +146,9 @@ final class PlayedTasks implements TaskRunner {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    List.copyOf(running.keySet()).forEach(attempt -> end(attempt, new TaskOutcome.Cancelled()));
+  }
 
   private World world() {
     return node.world();

@@ -24,6 +24,7 @@ public final class MapReduceScenarios {
   private static final int MAPS = 8;
   private static final int REDUCERS = 4;
   private static final Duration TASK = Duration.ofSeconds(1);
+  private static final Duration LONG_TASK = Duration.ofSeconds(30);
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private MapReduceScenarios() {}
@@ -40,6 +41,8 @@ public final class MapReduceScenarios {
         of("MR-SYNCS", "JobWithSlowSyncs", LinkConditions.RELIABLE, MapReduceScenarios::slowSyncs),
         of("MR-UNRULY", "BadJobsBesideAGoodOne", LinkConditions.RELIABLE, MapReduceScenarios::unruly),
         new Scenario("MR-MAP-ONLY", "JobsWithoutReducers", world -> mapOnly(MapReduceSimulation.start(world, 3 * MAPS, 0))),
+        new Scenario("MR-DEADLY", "TaskKillsItsNodes", world -> deadly(MapReduceSimulation.start(world, 1, 0))),
+        new Scenario("MR-ROLLING", "LongJobOutlastsRollingRestarts", world -> rolling(MapReduceSimulation.start(world, 1, 1))),
         of("MR-CHAOS", "EverythingAtOnce", LinkConditions.UNRELIABLE, MapReduceScenarios::chaos));
   }
 
@@ -148,6 +151,48 @@ public final class MapReduceScenarios {
     coordinatorLost(jobs);
     jobs.tasks(TASK, 0, 0.7).submit("b");
     awaitEnd(jobs, 2);
+  }
+
+  /** Each attempt kills its node, which may be the coordinator, and sometimes all nodes. A node reports a death only when it is back. */
+  private static void deadly(MapReduceSimulation jobs) {
+    World world = jobs.world();
+    jobs.watch();
+    jobs.tasks(LONG_TASK, 0, 0).submit("a");
+    for (int deaths = 0; awaitAttemptAfter(jobs, deaths); deaths++) {
+      require(deaths < jobs.maxAttempts() + world.nodes().size(), "Deaths count as failures", "the task has killed %d nodes, and runs again", deaths);
+      heal(world);
+      List<Node> victims = world.random().nextInt(4) == 0 ? List.copyOf(world.nodes()) : List.of(jobs.latestWorker());
+      victims.forEach(Node::crash);
+      world.after(Duration.ofMillis(world.random().nextLong(10_000)), () -> heal(world));
+    }
+    JobStatus job = jobs.jobs().getFirst();
+    require(job.failure().orElse("").contains("the node died"), "Deaths count as failures", "%s", job);
+    require(attempts(jobs) >= jobs.maxAttempts(), "A death counts once", "the job has failed after %d attempts", attempts(jobs));
+  }
+
+  /** Each stop hits the node that runs the task, and there are more stops than the task has attempts. */
+  private static void rolling(MapReduceSimulation jobs) {
+    World world = jobs.world();
+    jobs.watch();
+    jobs.tasks(LONG_TASK, 0, 0).submit("a");
+    for (int stops = 0; stops < 2 * jobs.maxAttempts() && awaitAttemptAfter(jobs, stops); stops++) {
+      Node node = jobs.latestWorker();
+      jobs.stop(node);
+      world.advance(Duration.ofMillis(world.random().nextLong(10_000)));
+      node.start();
+    }
+    awaitSuccess(jobs, 1);
+  }
+
+  /** Returns false if the job ends instead. */
+  private static boolean awaitAttemptAfter(MapReduceSimulation jobs, int earlier) {
+    require(jobs.world().kernel().until(() -> attempts(jobs) > earlier || jobs.haveEnded(1), PATIENCE), "Progress",
+        "no attempt follows the first %d", earlier);
+    return !jobs.haveEnded(1);
+  }
+
+  private static long attempts(MapReduceSimulation jobs) {
+    return jobs.runsByTask().values().stream().mapToLong(Long::longValue).sum();
   }
 
   private static void chaos(MapReduceSimulation jobs) {
