@@ -1,5 +1,6 @@
 package io.flotilla.files;
 
+import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.Chunk;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -147,9 +149,40 @@ public final class ObjectStore {
 
   // Objects
 
-  /** Each write checks the bucket's quota. A caller can also do so before it receives the bytes. */
-  public void throwUnlessRoom(ObjectName name, long bytes, long keys) {
-    node.namespace().growth().throwUnlessRoom(name, new Amount(bytes, keys));
+  /**
+   * Each write checks the bucket's quota. With this, a caller can refuse before it receives the bytes. It assumes that they replace
+   * or repeat the current object, so the write itself may still be refused.
+   */
+  public void throwUnlessRoom(ObjectName name, long bytes) {
+    Amount object = new Amount(bytes, 1);
+    throwUnlessRoom(name, object, quota -> quota.hasRoomFor(object.minus(amountOf(name))));
+  }
+
+  /** The same for a part. */
+  public void throwUnlessRoomForPart(ObjectName name, long uploadId, int number, long bytes) {
+    throwUnlessRoom(name, new Amount(bytes, 0), quota -> {
+      long formerBytes = listParts(name, uploadId, number - 1, 1).parts().stream()
+          .filter(part -> part.number() == number).mapToLong(NamespaceReply.PartInfo::sizeBytes).sum();
+      return quota.hasRoomFor(new Amount(bytes - formerBytes, 0), amountOf(name));
+    });
+  }
+
+  private void throwUnlessRoom(ObjectName name, Amount atMost, Predicate<QuotaUse> takesDifference) {
+    Optional<QuotaUse> quota = node.namespace().growth().obstacleTo(name, atMost);
+    if (quota.isPresent() && !takesDifference.test(quota.get())) {
+      throw new StoreException(Refusal.QUOTA_EXCEEDED, quota.get().refusal());
+    }
+  }
+
+  private Amount amountOf(ObjectName name) {
+    try {
+      return new Amount(find(name).object().info().sizeBytes(), 1);
+    } catch (StoreException failure) {
+      if (failure.refusal() != Refusal.NO_SUCH_KEY) {
+        throw failure;
+      }
+      return Amount.NONE;
+    }
   }
 
   /** Begins to write at most this many bytes. An exact size saves memory. */

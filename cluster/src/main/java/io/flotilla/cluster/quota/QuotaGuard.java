@@ -68,17 +68,22 @@ public final class QuotaGuard {
 
   /** A full quota that covers this key of the store or of etcd. */
   public Optional<QuotaUse> obstacleToKey(QuotaScope.Kind kind, byte[] key) {
+    return fullQuotasOf(kind, key).stream().findFirst();
+  }
+
+  public List<QuotaUse> fullQuotasOf(QuotaScope.Kind kind, byte[] key) {
+    List<QuotaUse> covering = new ArrayList<>();
     for (Full full : current().full) {
       int length = full.prefix.length;
       if (full.kind == kind && key.length >= length && Arrays.equals(key, 0, length, full.prefix, 0, length)) {
-        return Optional.of(full.quota);
+        covering.add(full.quota);
       }
     }
-    return Optional.empty();
+    return covering;
   }
 
   /** One object can have many gigabytes, so it must fit into the rest of the quota. */
   public Optional<QuotaUse> obstacleToObject(String bucket, Amount more) {
-    return Optional.ofNullable(current().byBucket.get(bucket)).filter(quota -> !quota.hasRoomFor(more.atLeast(new Amount(1, 0))));
+    return Optional.ofNullable(current().byBucket.get(bucket)).filter(quota -> !quota.hasRoomFor(more));
   }
 }

@@ -20,9 +20,25 @@ public record QuotaUse(String prefix, QuotaLimits limits, Amount used, boolean i
     return !hasRoomFor(new Amount(1, 1));
   }
 
-  boolean hasRoomFor(Amount more) {
-    return more.bytes() <= limits.bytes().orElse(Long.MAX_VALUE) - used.bytes()
-        && more.keys() <= limits.keys().orElse(Long.MAX_VALUE) - used.keys();
+  public boolean allowsOnlyDeletions() {
+    return limits.bytes().orElse(1L) == 0 || limits.keys().orElse(1L) == 0;
+  }
+
+  /** {@code more} is the difference that a write makes. A number that does not rise needs no room, even above its limit. */
+  public boolean hasRoomFor(Amount more) {
+    return hasRoomFor(more, Amount.NONE);
+  }
+
+  /** The same for a step of an upload, whose completion frees the object that it replaces. */
+  public boolean hasRoomFor(Amount more, Amount freedLater) {
+    long bytes = more.keys() > 0 && more.bytes() == 0 ? 1 : more.bytes(); // Otherwise a full size would admit empty objects.
+    return !allowsOnlyDeletions()
+        && fits(bytes, used.bytes() - freedLater.bytes(), limits.bytes())
+        && fits(more.keys(), used.keys() - freedLater.keys(), limits.keys());
+  }
+
+  private static boolean fits(long more, long used, Optional<Long> limit) {
+    return more <= 0 || limit.isEmpty() || used + more <= limit.get();
   }
 
   /** Such as "1.0 GiB of 1.0 GiB and 12 of 1,000 keys". */

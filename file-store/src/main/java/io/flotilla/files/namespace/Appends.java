@@ -2,6 +2,7 @@ package io.flotilla.files.namespace;
 
 import io.flotilla.files.namespace.Version.StoredVersion;
 import io.flotilla.files.rules.Traits;
+import io.flotilla.raft.machine.meter.Amount;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,6 +24,7 @@ record Appends(Buckets buckets, Versions versions, Settings settings, Chunks chu
     }
     StoredObject after = extended(before, append.content(), now);
     checkLimits(append, after);
+    now.room().throwUnlessFits(new Amount(append.content().sizeBytes(), former.isPresent() ? 0 : 1));
     chunks.name(append.content().pieces(), now);
     Traits traits = former.map(StoredVersion::traits).orElse(Traits.NONE);
     versions.setCurrent(folder, append.name().key(), StoredVersion.plain(after).withTraits(traits));

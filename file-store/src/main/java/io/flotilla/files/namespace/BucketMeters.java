@@ -85,7 +85,7 @@ final class BucketMeters {
     meters.onUnknownChange(versionsIn(target));
   }
 
-  private static long bytesOf(Version version) {
+  static long bytesOf(Version version) {
     return version instanceof Version.StoredVersion object ? object.info().sizeBytes() : 0;
   }
 

@@ -81,7 +81,9 @@ final class Namespace {
       case NamespaceCommand.LoadPiece load           -> loads.note(load, now);
       case NamespaceCommand.ChangeMeters(var change) -> changeMeters(change);
       case NamespaceCommand.Repeatable repeatable    -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
-      case NamespaceCommand.Attempted attempted      -> attempts.once(attempted, now, () -> apply(attempted.command(), now));
+      case NamespaceCommand.Attempted attempted      ->
+          attempts.once(attempted, now, () -> apply(attempted.command(), now.withAttempt(attempted.attempt())));
+      case NamespaceCommand.WithinQuota within       -> apply(within.command(), now.withQuota(within.quota()));
       case NamespaceCommand.WithoutAdmin limited     -> applyIfAllowed(limited, now);
     };
   }

@@ -1,5 +1,6 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.codec.Since;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Traits;
@@ -180,6 +181,15 @@ public sealed interface NamespaceCommand {
         throw new IllegalArgumentException("WithoutAdmin must be directly around its command");
       }
     }
+  }
+
+  /**
+   * Applies the command only if the difference that it makes fits into this quota. A node sends it for a command that would not
+   * fit if it replaced and repeated nothing. See {@link Room}.
+   */
+  @Since(WithinQuota.LEVEL)
+  record WithinQuota(QuotaUse quota, NamespaceCommand command) implements NamespaceCommand {
+    public static final int LEVEL = 7;
   }
 
   /** Beyond {@code maxOutcomes}, the oldest outcomes end early. */

@@ -36,7 +36,7 @@ public enum Refusal {
   NEEDS_UPGRADE,
   /** The backup has ended, or was not renewed in time. */
   NO_SUCH_PIN,
-  /** The node's own refusal, which is never sent or stored. */
+  /** Below level 7, only a node refuses for this reason, and never the namespace. */
   QUOTA_EXCEEDED;
 
   public StoreException because(String format, Object... values) {

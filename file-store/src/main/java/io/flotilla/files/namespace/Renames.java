@@ -14,10 +14,14 @@ record Renames(Buckets buckets, Versions versions, Settings settings) {
     buckets.check(rename.source(), rename.ofSource());
     buckets.check(rename.target(), rename.ofTarget());
     if (rename.source().isFolder()) {
+      now.room().throwUnlessFolderFits();
       moveFolder(from, rename.source(), to, rename.target());
     } else {
-      Version.StoredVersion object =
-          versions.removeCurrent(from, rename.source().key()).orElseThrow(() -> Buckets.missing(rename.source()));
+      Version.StoredVersion object = versions.current.find(from, rename.source().key()).orElseThrow(() -> Buckets.missing(rename.source()));
+      if (!now.room().takesVersion(versions, to, rename.target().key(), object.info().sizeBytes())) {
+        throw now.room().refusal();
+      }
+      versions.removeCurrent(from, rename.source().key());
       versions.put(to, rename.target().key(), object, now);
     }
     return new NamespaceReply.Done();

@@ -69,6 +69,7 @@ final class Snapshots {
     buckets.checkNewFolder(request.target());
     long folder = (source.prefix().isEmpty() ? Optional.of(top) : names.folder(top, source.prefix()).map(Names.Folder::id))
         .filter(id -> !names.isEmpty(id)).orElseThrow(() -> Refusal.NO_SUCH_KEY.because("%s has no objects", source));
+    now.room().throwUnlessFolderFits();
     copy(new Running(now.index(), request, folder, new Names.Folder(ids.next(), 0), KeyBytes.NONE, 0,
         Optional.empty()), now);
     return new NamespaceReply.SnapshotState(now.index(), Optional.empty());

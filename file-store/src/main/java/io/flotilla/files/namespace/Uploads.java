@@ -7,6 +7,7 @@ import io.flotilla.files.namespace.NamespaceCommand.PartTag;
 import io.flotilla.files.namespace.NamespaceReply.PartInfo;
 import io.flotilla.files.namespace.NamespaceReply.UploadInfo;
 import io.flotilla.files.namespace.Rows.Row;
+import io.flotilla.raft.machine.meter.Amount;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ final class Uploads {
 
   NamespaceReply create(NamespaceCommand.CreateUpload create, UploadTraits wanted, Moment now) {
     writes.settings().checkLockable(buckets.folderOf(create.name().bucket()), wanted.traits());
+    throwUnlessRoom(create.name(), new Amount(0, 1), now);
     UploadInfo info = new UploadInfo(create.name().key(), now.index(), now.wallMillis());
     open.put(keyOf(create.name(), info.id()), new Upload(info, create.headers(), now.timeMillis() + create.lifetime().toMillis()));
     meters.onUpload(keyOf(create.name(), info.id()), 0, 1);
@@ -81,12 +83,18 @@ final class Uploads {
   NamespaceReply putPart(NamespaceCommand.PutPart put, Moment now) {
     byte[] upload = existing(put.name(), put.uploadId()).key();
     Content content = put.content();
+    long formerBytes = parts.get(KeyBytes.of(put.uploadId(), put.number())).map(former -> former.info.sizeBytes()).orElse(0L);
+    throwUnlessRoom(put.name(), new Amount(content.sizeBytes() - formerBytes, 0), now);
     chunks.name(content.pieces(), now);
     PartInfo info = new PartInfo(put.number(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum());
     meters.onUpload(upload, info.sizeBytes(), 0);
     parts.put(KeyBytes.of(put.uploadId(), put.number()), new Part(info, content.pieces()))
         .ifPresent(former -> forget(upload, former, now));
     return info;
+  }
+
+  private void throwUnlessRoom(ObjectName name, Amount more, Moment now) {
+    now.room().throwUnlessUploadFits(writes.versions(), buckets.folderOf(name.bucket()), name.key(), more);
   }
 
   NamespaceReply complete(CompleteUpload complete, Optional<Checksum> checksum, Moment now) {

@@ -7,6 +7,7 @@ import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.RetentionPeriod;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.rules.VersionId;
+import io.flotilla.raft.machine.meter.Amount;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -173,6 +174,14 @@ final class Versions {
       return object.or(() -> history.newest(top, key));
     }
     return object.filter(kept -> kept.version().id().equals(id.get())).or(() -> history.find(top, key, id.get()));
+  }
+
+  /** What a new version of this key frees. */
+  Amount destroyedByNext(long top, String key) {
+    if (settings.isVersioningEnabled(top)) {
+      return Amount.NONE;
+    }
+    return find(top, key, Optional.of(VersionId.NULL)).map(kept -> new Amount(BucketMeters.bytesOf(kept.version()), 1)).orElse(Amount.NONE);
   }
 
   Optional<KeptVersion> withSequence(long top, String key, long sequence) {

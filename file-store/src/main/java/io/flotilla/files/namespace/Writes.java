@@ -6,17 +6,23 @@ import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.RetentionPeriod;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.rules.VersionId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The commands that put, copy, amend and delete objects. */
 record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chunks, Reads reads) {
+  private static final Duration RETRY_WINDOW = Duration.ofHours(1);
+
   NamespaceReply.Stored put(NamespaceCommand.Put put, Traits traits, List<PartSummary> parts, Moment now) {
     long top = buckets.folderToChange(put.name().bucket());
     buckets.check(put.name(), put.condition());
     settings.checkLockable(top, traits);
     Content content = put.content();
+    if (!now.room().takesVersion(versions, top, put.name().key(), content.sizeBytes())) {
+      return written(top, put.name().key(), versionOfEarlierAttempt(top, put, traits, now).orElseThrow(now.room()::refusal));
+    }
     chunks.name(content.pieces(), now);
     ObjectInfo info =
         new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(),
@@ -24,6 +30,17 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     StoredVersion version = versions.newVersion(top, new StoredObject(info, content.pieces(), 0), traits, parts, now);
     versions.put(top, put.name().key(), version, now);
     return written(top, put.name().key(), version);
+  }
+
+  /** A first attempt leaves no outcome, so a retry usually adds a second version. Without room for it, the equal one will do. */
+  private Optional<StoredVersion> versionOfEarlierAttempt(long top, NamespaceCommand.Put put, Traits traits, Moment now) {
+    if (!now.isRetry()) {
+      return Optional.empty();
+    }
+    return versions.current.find(top, put.name().key())
+        .filter(current -> now.wallMillis() - current.modifiedMillis() < RETRY_WINDOW.toMillis())
+        .filter(current -> current.info().etag().equals(put.content().etag()) && current.info().headers().equals(put.headers()))
+        .filter(current -> current.traits().equals(traits.withRetention(traits.retention().or(current.traits()::retention))));
   }
 
   /** Nodes of level 2 know only the plain reply. Their buckets have no settings. */
@@ -92,6 +109,10 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
   private NamespaceReply.Removal delete(ObjectName name, Optional<VersionId> id, boolean bypassesGovernance, Moment now) {
     long top = buckets.folderOf(name.bucket());
     if (id.isEmpty()) {
+      // A marker that hides no object must fit. Otherwise deletions could add any number of keys to a full quota.
+      if (!now.room().takesVersion(versions, top, name.key(), 0) && versions.current.find(top, name.key()).isEmpty()) {
+        return new NamespaceReply.Removal(Optional.empty(), Optional.empty());
+      }
       return new NamespaceReply.Removal(Optional.empty(), versions.delete(top, name.key(), now).map(Version::id));
     }
     Optional<KeptVersion> kept = versions.find(top, name.key(), id);

@@ -1,42 +1,49 @@
 package io.flotilla.files.node;
 
 import io.flotilla.cluster.quota.QuotaGuard;
+import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.StoreException;
 import io.flotilla.raft.machine.meter.Amount;
+import java.util.Optional;
 
-/** Refuses what would add data to a bucket beyond its quota. Thread-safe. */
+/** Finds the commands that may exceed the quota of a bucket. Only the namespace knows what they replace or repeat. Thread-safe. */
 public record BucketGrowth(QuotaGuard quotas) {
-  private void throwUnlessRoom(ObjectName target, long objectBytes) {
-    throwUnlessRoom(target, new Amount(objectBytes, 1));
+  private Optional<QuotaUse> obstacleTo(ObjectName target, long objectBytes) {
+    return obstacleTo(target, new Amount(objectBytes, 1));
   }
 
-  public void throwUnlessRoom(ObjectName target, Amount more) {
-    quotas.obstacleToObject(target.bucket(), more).ifPresent(quota -> {
-      throw new StoreException(Refusal.QUOTA_EXCEEDED, quota.refusal());
-    });
+  public Optional<QuotaUse> obstacleTo(ObjectName target, Amount more) {
+    return quotas.obstacleToObject(target.bucket(), more);
   }
 
-  /** The size of a copy, a rename or a snapshot is not known here. The end of an upload adds nothing to its parts. */
-  void throwUnlessRoom(NamespaceCommand command) {
-    switch (command) {
-      case NamespaceCommand.Put mark when mark.condition() instanceof Condition.Guarded && mark.content().sizeBytes() == 0 -> { } // It ends a job.
-      case NamespaceCommand.Put put -> throwUnlessRoom(put.name(), put.content().sizeBytes());
-      case NamespaceCommand.PutPart part -> throwUnlessRoom(part.name(), new Amount(part.content().sizeBytes(), 0));
-      case NamespaceCommand.Append append -> throwUnlessRoom(append.name(), append.content().sizeBytes());
-      case NamespaceCommand.Copy copy -> throwUnlessRoom(copy.target(), 0);
-      case NamespaceCommand.CreateUpload create -> throwUnlessRoom(create.name(), 0);
-      case NamespaceCommand.BeginSnapshot snapshot -> throwUnlessRoom(snapshot.target(), 0);
+  /**
+   * The size of a copy, a rename or a snapshot is not known here. The end of an upload adds nothing to its parts. A deletion may add
+   * a marker, and all deletions of a command are in one bucket.
+   */
+  Optional<QuotaUse> obstacleTo(NamespaceCommand command) {
+    return switch (command) {
+      case NamespaceCommand.Put put when endsJob(put) -> Optional.empty();
+      case NamespaceCommand.Put put -> obstacleTo(put.name(), put.content().sizeBytes());
+      case NamespaceCommand.PutPart part -> obstacleTo(part.name(), new Amount(part.content().sizeBytes(), 0));
+      case NamespaceCommand.Append append -> obstacleTo(append.name(), append.content().sizeBytes());
+      case NamespaceCommand.Copy copy -> obstacleTo(copy.target(), 0);
+      case NamespaceCommand.CreateUpload create -> obstacleTo(create.name(), 0);
+      case NamespaceCommand.BeginSnapshot snapshot -> obstacleTo(snapshot.target(), 0);
       case NamespaceCommand.Rename rename when !rename.source().bucket().equals(rename.target().bucket()) ->
-          throwUnlessRoom(rename.target(), 0);
-      case NamespaceCommand.PutWithTraits with -> throwUnlessRoom(with.put());
-      case NamespaceCommand.CopyWithTraits with -> throwUnlessRoom(with.copy());
-      case NamespaceCommand.RestoreVersion restore -> throwUnlessRoom(restore.copy());
-      case NamespaceCommand.UploadWithTraits with -> throwUnlessRoom(with.create());
-      case NamespaceCommand _ -> { }
-    }
+          obstacleTo(rename.target(), 0);
+      case NamespaceCommand.Delete(var all) when !all.isEmpty() -> obstacleTo(all.getFirst().name(), 0);
+      case NamespaceCommand.DeleteVersions(var all, _) when !all.isEmpty() -> obstacleTo(all.getFirst().deletion().name(), 0);
+      case NamespaceCommand.PutWithTraits with -> obstacleTo(with.put());
+      case NamespaceCommand.CopyWithTraits with -> obstacleTo(with.copy());
+      case NamespaceCommand.RestoreVersion restore -> obstacleTo(restore.copy());
+      case NamespaceCommand.UploadWithTraits with -> obstacleTo(with.create());
+      case NamespaceCommand _ -> Optional.empty();
+    };
+  }
+
+  private static boolean endsJob(NamespaceCommand.Put put) {
+    return put.condition() instanceof Condition.Guarded && put.content().sizeBytes() == 0;
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.files.node;
 
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
+import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Chunk;
@@ -80,7 +81,7 @@ public final class NamespaceClient {
     long startNanos = platform.threads().nanos();
     while (true) {
       try {
-        return executeOnce(command, replyType);
+        return replyType.cast(executeWithinQuota(command));
       } catch (StoreException failure) {
         if (failure.refusal() != Refusal.FROZEN || platform.threads().hasPassed(settings.requestTimeout(), startNanos)) {
           throw failure;
@@ -107,18 +108,36 @@ public final class NamespaceClient {
     }
   }
 
-  private <R extends NamespaceReply> R executeOnce(NamespaceCommand command, Class<R> replyType) {
+  /** Below level 7, the namespace cannot tell what a command replaces. Then only deletions pass a quota that is in the way. */
+  private NamespaceReply executeWithinQuota(NamespaceCommand command) {
+    Optional<QuotaUse> quota = growth.obstacleTo(bareOf(command));
+    if (quota.isPresent() && folderLevel.getAsInt() >= NamespaceCommand.WithinQuota.LEVEL) {
+      try {
+        return executeOnce(new NamespaceCommand.WithinQuota(quota.get(), command));
+      } catch (StoreException failure) {
+        if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
+          throw failure;
+        }
+      }
+    }
+    if (quota.isPresent() && !(bareOf(command) instanceof NamespaceCommand.Reclaiming)) {
+      throw new StoreException(Refusal.QUOTA_EXCEEDED, quota.get().refusal());
+    }
+    return executeOnce(command);
+  }
+
+  private NamespaceReply executeOnce(NamespaceCommand command) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
     NamespaceCommand bare = bareOf(command);
-    growth.throwUnlessRoom(bare);
     boolean endsHold = bare instanceof NamespaceCommand.Amend(_, _, Amendment.SetLegalHold(boolean isOn)) && !isOn;
     CompletionStage<Result> result = bare instanceof NamespaceCommand.Reclaiming || endsHold
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
-    return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
+    return await(result, Refusal.OUTCOME_UNKNOWN);
   }
 
   private static NamespaceCommand bareOf(NamespaceCommand command) {
     return switch (command) {
+      case NamespaceCommand.WithinQuota within   -> bareOf(within.command());
       case NamespaceCommand.Attempted attempted  -> bareOf(attempted.command());
       case NamespaceCommand.WithoutAdmin limited -> limited.command();
       default                                -> command;

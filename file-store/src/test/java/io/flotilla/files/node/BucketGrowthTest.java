@@ -1,7 +1,6 @@
 package io.flotilla.files.node;
 
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.quota.QuotaLimits;
@@ -29,8 +28,8 @@ class BucketGrowthTest {
         List.of(new QuotaUse("s3://full", new QuotaLimits(Optional.of(5L), Optional.empty()), new Amount(5, 1), true))));
     Condition guarded = new Condition.Guarded(new ObjectName("full", "out/_temporary"), 1, Condition.NONE);
 
-    assertThatNoException().isThrownBy(() -> growth.throwUnlessRoom(emptyPut(guarded)));
-    assertThatThrownBy(() -> growth.throwUnlessRoom(emptyPut(Condition.NONE))).hasMessageContaining("the quota of 's3://full'");
+    assertThat(growth.obstacleTo(emptyPut(guarded))).isEmpty();
+    assertThat(growth.obstacleTo(emptyPut(Condition.NONE))).map(QuotaUse::prefix).contains("s3://full");
   }
 
   private static NamespaceCommand emptyPut(Condition condition) {

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /** Reads the body of a request, as the bytes of an object or as a document. Only a signed request has one. */
 record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<SignatureChain> signatures,
@@ -42,21 +41,24 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<
     if (payload.length() > LARGE_BYTES) {
       checkTarget.run();
     }
-    store.throwUnlessRoom(name, payload.length(), 1);
+    boolean mayHaveReceipt = stated.get(Stamps.SESSION).isPresent() || stated.get(Stamps.TOKEN).isPresent();
+    if (!mayHaveReceipt) { // A receipt outlives its object, and only the append itself finds it.
+      store.throwUnlessRoom(name, payload.length());
+    }
     return store(store, payload, Optional.empty(), naming);
   }
 
   /** The same for a part. If the client states no checksum, the bytes get the one that their upload wants. */
-  <R> R storePart(ObjectStore store, ObjectName name, Supplier<UploadTraits> upload, BiFunction<Draft, Optional<Checksum>, R> naming)
+  <R> R storePart(ObjectStore store, ObjectName name, long uploadId, int number, BiFunction<Draft, Optional<Checksum>, R> naming)
       throws IOException {
     Payload payload = bytes();
-    Optional<UploadTraits.ChecksumChoice> wanted = upload.get().checksum();
+    Optional<UploadTraits.ChecksumChoice> wanted = store.traitsOfUpload(name, uploadId).checksum();
     Optional<String> stated = payload.statedAlgorithm();
     if (wanted.isPresent() && stated.isPresent() && !stated.get().equals(wanted.get().algorithm())) {
       throw S3Error.INVALID_REQUEST.forValue("algorithm of the part's checksum", stated.get(),
           wanted.get().algorithm() + ", that of the upload");
     }
-    store.throwUnlessRoom(name, payload.length(), 0);
+    store.throwUnlessRoomForPart(name, uploadId, number, payload.length());
     return store(store, payload, wanted.filter(_ -> stated.isEmpty()), naming);
   }
 

@@ -48,7 +48,7 @@ record UploadCalls(ObjectStore store, OpaqueIds ids) {
     ObjectName name = request.access().writableObject();
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
-    NamespaceReply.PartInfo part = request.body().storePart(store, name, () -> store.traitsOfUpload(name, id),
+    NamespaceReply.PartInfo part = request.body().storePart(store, name, id, number,
         (draft, checksum) -> store.putPart(name, id, number, draft, checksum));
     reply.stored(part.etag(), part.checksum());
   }

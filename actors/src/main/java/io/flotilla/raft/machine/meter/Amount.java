@@ -11,6 +11,10 @@ public record Amount(long bytes, long keys) {
     return new Amount(bytes + other.bytes, keys + other.keys);
   }
 
+  public Amount minus(Amount other) {
+    return new Amount(bytes - other.bytes, keys - other.keys);
+  }
+
   public Amount atLeast(Amount other) {
     return new Amount(Math.max(bytes, other.bytes), Math.max(keys, other.keys));
   }

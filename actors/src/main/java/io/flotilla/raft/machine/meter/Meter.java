@@ -40,7 +40,7 @@ public record Meter(MeteredRange range, byte[] cursor, Amount amount, Amount res
   }
 
   Meter advanced(byte[] nextCursor, Amount passed) {
-    Amount left = Arrays.equals(nextCursor, range.end()) ? Amount.NONE : rest.plus(new Amount(-passed.bytes(), -passed.keys()));
+    Amount left = Arrays.equals(nextCursor, range.end()) ? Amount.NONE : rest.minus(passed);
     return new Meter(range, nextCursor, amount.plus(passed), left.atLeast(Amount.NONE));
   }
 
