@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,15 +46,19 @@ final class Kubernetes implements AutoCloseable {
         .sslContext(new TlsFiles(new TlsSettings("", "", authority.certificate(), false)).context()).build();
   }
 
-  /** Returns once the server is ready. It compacts every few seconds. */
   void start(String etcdUrls) throws IOException {
+    start(etcdUrls, Duration.ofSeconds(20));
+  }
+
+  /** Returns once the server is ready. */
+  void start(String etcdUrls, Duration compactionInterval) throws IOException {
     run("kube-apiserver", "--etcd-servers=" + etcdUrls, "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
         "--secure-port=" + port,
         "--endpoint-reconciler-type=none", "--tls-cert-file=" + tls.certificate(), "--tls-private-key-file=" + tls.key(),
         "--service-account-key-file=accounts.key", "--service-account-signing-key-file=accounts.key",
         "--service-account-issuer=test",
         "--service-cluster-ip-range=10.0.0.0/24", "--token-auth-file=tokens.csv", "--authorization-mode=RBAC",
-        "--etcd-compaction-interval=20s");
+        "--etcd-compaction-interval=" + compactionInterval.toSeconds() + "s");
     Await.until("the API server is ready", () -> send("GET", "/readyz", "").statusCode() == 200);
     run("kube-controller-manager", "--kubeconfig=kubeconfig", "--secure-port=0", "--leader-elect=false",
         "--controllers=deployment,replicaset,serviceaccount,garbagecollector");

@@ -1,13 +1,11 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeHealth;
-import io.flotilla.cluster.quota.QuotaGuard;
-import io.flotilla.cluster.quota.QuotaScope;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdQuery.Evaluate;
 import io.flotilla.etcd.store.EtcdReply;
-import io.flotilla.etcd.store.Operation;
 import io.flotilla.etcd.store.Outcome;
 import io.flotilla.etcd.store.Transaction;
 import io.flotilla.etcd.store.Write;
@@ -40,7 +38,8 @@ final class GatewayContext {
   /** Renewals and deletions have lanes of their own, so they do not wait behind writes for which the group has no room. */
   private final WriteLanes adding;
   private final WriteLanes reclaiming;
-  private final QuotaGuard quotas;
+  private final PutGrowth growth;
+  private final CompactionMarks marks = new CompactionMarks();
   private final long memberId;
   private long clusterId;
   private long reportedRevision;
@@ -64,7 +63,7 @@ final class GatewayContext {
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);
     reclaiming = new WriteLanes(group, self, random, false);
-    quotas = NodeHealth.quotasOf(node);
+    growth = new PutGrowth(NodeHealth.quotasOf(node));
     memberId = Replicas.memberIdOf(node.self().id());
   }
 
@@ -105,8 +104,17 @@ final class GatewayContext {
 
   /** A transaction without puts and deletions is a query. */
   CompletionStage<Outcome.Executed> execute(Call call, Transaction transaction) {
-    if (quotas.hasFull(QuotaScope.Kind.ETCD) && transaction.has(this::growsFullQuota)) {
-      return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception()); // Clients compare its text, so it cannot name the quota.
+    if (!CompactionMarks.isMark(transaction)) {
+      return executeWithinQuotas(call, transaction);
+    }
+    return pages.state(GroupRequest.Kind.QUERY).thenCompose(state -> marks.maybeAdmit(state.revision(), state.floor())
+        ? reclaiming.submit(transaction, () -> !call.isEnded()).thenApply(Outcome.Executed.class::cast)
+        : executeWithinQuotas(call, transaction));
+  }
+
+  private CompletionStage<Outcome.Executed> executeWithinQuotas(Call call, Transaction transaction) {
+    if (growth.hasForbiddenPut(transaction)) {
+      return refuseUnlessItOnlyReads(transaction);
     }
     CompletionStage<? extends EtcdReply> reply = transaction.mayChangeKeys()
         ? write(call, maybeRestrict(call, transaction))
@@ -114,13 +122,23 @@ final class GatewayContext {
     return reply.thenApply(Outcome.Executed.class::cast);
   }
 
-  private boolean growsFullQuota(Operation operation) {
-    return operation instanceof Operation.Put put && quotas.obstacleToKey(QuotaScope.Kind.ETCD, put.key()).isPresent();
+  /**
+   * The retry of a creation or of a lock finds the key of its first attempt, and takes a branch without changes. Clients compare the
+   * text of the error, so it cannot name the quota.
+   */
+  private CompletionStage<Outcome.Executed> refuseUnlessItOnlyReads(Transaction transaction) {
+    if (!transaction.has(operation -> operation instanceof Transaction level && !level.conditions().isEmpty())) {
+      return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
+    }
+    return pages.ask(new Evaluate(transaction.withoutChanges(), Bounds.USUAL)).thenApply(Outcome.Executed.class::cast).thenApply(outcome -> {
+      EtcdError.NO_SPACE.unless(!transaction.changesKeysIn(outcome));
+      return outcome;
+    });
   }
 
   /** Only the sweep frees bytes, so it does not wait while a quota is full. */
   long sweepDelayMillis() {
-    return quotas.hasFull(QuotaScope.Kind.ETCD) ? 0 : settings.sweepDelay().toMillis();
+    return growth.isAnyQuotaFull() ? 0 : settings.sweepDelay().toMillis();
   }
 
   /** Only the group knows which keys a lease has at the moment of the write. So the caller's rights travel along. */

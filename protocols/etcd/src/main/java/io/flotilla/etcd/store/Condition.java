@@ -39,6 +39,11 @@ public record Condition(KeySpan keys, Subject subject, Relation relation, long n
     return subject != Subject.VALUE && holdsFor(Entry.absent(keys.start()));
   }
 
+  /** Whether it can hold only if this key exists. */
+  public boolean needsKey(byte[] key) {
+    return keys.isOneKey() && keys.contains(key) && !holdsWithoutKeys();
+  }
+
   boolean ordersValues() {
     return subject == Subject.VALUE && (relation == Relation.GREATER || relation == Relation.LESS);
   }

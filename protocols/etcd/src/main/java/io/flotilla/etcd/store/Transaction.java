@@ -1,5 +1,6 @@
 package io.flotilla.etcd.store;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -60,6 +61,34 @@ public record Transaction(List<Condition> conditions, List<Operation> then, List
   }
 
   public boolean mayChangeKeys() {
-    return has(operation -> operation instanceof Operation.Put || operation instanceof Operation.Delete);
+    return has(Transaction::isChange);
+  }
+
+  private static boolean isChange(Operation operation) {
+    return operation instanceof Operation.Put || operation instanceof Operation.Delete;
+  }
+
+  /** A query that takes the same branches. If these change no keys, it also has the same outcome. */
+  public Transaction withoutChanges() {
+    return new Transaction(conditions, withoutChanges(then), withoutChanges(otherwise));
+  }
+
+  private static List<Operation> withoutChanges(List<Operation> branch) {
+    return branch.stream().filter(operation -> !isChange(operation))
+        .map(operation -> operation instanceof Transaction nested ? nested.withoutChanges() : operation).toList();
+  }
+
+  /** Whether the branches of this outcome have a put or a deletion. */
+  public boolean changesKeysIn(Outcome.Executed outcome) {
+    return changesKeysIn(outcome.branches().iterator());
+  }
+
+  private boolean changesKeysIn(Iterator<Boolean> branches) {
+    for (Operation operation : branches.next() ? then : otherwise) {
+      if (operation instanceof Transaction nested ? nested.changesKeysIn(branches) : isChange(operation)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

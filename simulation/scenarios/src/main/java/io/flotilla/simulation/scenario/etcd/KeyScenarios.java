@@ -119,6 +119,7 @@ final class KeyScenarios {
     }
     story.expectError(story.kv.put(node, "a", 0, 0), EtcdError.NO_SPACE);
     require(story.await(leases.renew(node, 1)).isPresent(), EtcdStory.PROGRESS, "a full group refuses a renewal");
+    story.expectSuccess(story.kv.markCompaction(node));
     story.expectSuccess(story.kv.delete(node, KvClient.ALL));
     story.compactAll();
     story.put(node, "a");

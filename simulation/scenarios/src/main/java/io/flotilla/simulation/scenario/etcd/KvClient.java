@@ -197,6 +197,15 @@ final class KvClient {
         "within revision %d, a range has %s instead of %s", revision, kvsOf(response.kvs()), expected);
   }
 
+  /** What Kubernetes sends before its first compaction. */
+  CompletableFuture<Answer<TxnResponse>> markCompaction(Node node) {
+    PutRequest put = putOf("compact_rev_key", 0, 0);
+    Compare isNew = new Compare(CompareResult.EQUAL, CompareTarget.VERSION, put.key(), 0, 0, 0, NONE, 0, NONE);
+    RangeRequest current = rangeOf(KeySpan.only(put.key()), 0, 0, false);
+    return story.call(node, Method.TXN, new TxnRequest(List.of(isNew), List.of(RequestOp.of(put)), List.of(RequestOp.of(current))),
+        TxnResponse.class);
+  }
+
   CompletableFuture<Answer<Done>> compact(Node node, long revision) {
     return story.call(node, Method.COMPACT, new CompactionRequest(revision, false), Done.class);
   }

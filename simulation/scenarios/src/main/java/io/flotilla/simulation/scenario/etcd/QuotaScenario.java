@@ -1,12 +1,14 @@
 package io.flotilla.simulation.scenario.etcd;
 
+import static io.flotilla.simulation.law.LawBroken.require;
+
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.simulation.scenario.QuotaCalls;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 
-/** A user fills a quota with the versions of one key, while another one writes on. */
+/** A user fills a quota with the versions of one key, while another one writes on. One compare-and-set fits into the margin. */
 final class QuotaScenario {
   private static final String SCOPE = "etcd://a/";
   private static final String KEY = "a/x";
@@ -29,9 +31,14 @@ final class QuotaScenario {
 
     story.expectError(story.kv.put(node, KEY, 0, 0), EtcdError.NO_SPACE);
     story.expectError(story.kv.swap(node, "b", 0, KEY), EtcdError.NO_SPACE);
+    long updated = story.model.revision();
+    story.expectSuccess(story.kv.swap(node, KEY, updated, "b"));
+    quotas.expectUse(SCOPE, (VERSIONS + 1) * versionBytes, 1);
+    story.expectError(story.kv.swap(node, KEY, story.model.revision(), "b"), EtcdError.NO_SPACE);
+    require(!story.expectSuccess(story.kv.swap(node, KEY, updated, "b")).succeeded(), QuotaCalls.LAW, "a retry has been applied");
     story.put(node, "b");
     story.expectSuccess(story.kv.delete(node, KeySpan.only(Kv.bytes(KEY))));
-    quotas.expectUse(SCOPE, VERSIONS * versionBytes, 0);
+    quotas.expectUse(SCOPE, (VERSIONS + 1) * versionBytes, 0);
 
     story.expectSuccess(story.kv.compact(node, story.model.revision()));
     quotas.expectUse(SCOPE, 0, 0);
