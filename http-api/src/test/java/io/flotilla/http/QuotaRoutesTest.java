@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -100,5 +102,40 @@ class QuotaRoutesTest {
 
     assertThat(answer.statusCode() == 403 && answer.body().contains(FULL)).as(answer.body()).isEqualTo(isRefused);
     assertThat(answer.statusCode() < 300).as(answer.body()).isEqualTo(!isRefused);
+  }
+
+  /** Keys have 38 bytes. The value of a has 6, and that of n has 2. A step is an operation, a key and the length of its value. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      16 | 16 | put a 6                      | 200
+      16 | 99 | put a 3, put n 2             | 200
+      16 | 16 | put a 9                      | 403
+      16 | 16 | put a 9, put a 6             | 200
+      16 | 16 | append a 3                   | 403
+      16 | 16 | delete a, put b 6            | 200
+      16 | 16 | put a 3, put n 5             | 200
+      16 | 16 | delete a, put b 7            | 403
+      16 | 16 | delete a, put a 6, put b 0   | 403
+      16 | 16 | delete a, delete a, put n 60 | 403
+      16 | 16 | delete absent, put b 0       | 403
+      16 | 32 | delete a, put b 0            | 403
+      0  | 16 | put a 6                      | 403
+      """)
+  void aFullQuotaTakesABatchThatAddsNothing(long limit, long used, String steps, int status) {
+    String prefix = UUID.randomUUID() + "/";
+    assertThat(send("PUT", "/v1/kv/" + prefix + "a", "123456").statusCode()).isLessThan(300);
+    assertThat(send("PUT", "/v1/kv/" + prefix + "n", "10").statusCode()).isLessThan(300);
+    server.cluster.quotas.onReport(new QuotaReport(1,
+        List.of(new QuotaUse(prefix, new QuotaLimits(Optional.of(limit), Optional.empty()), new Amount(used, 2), true))));
+    String operations = Stream.of(steps.split(", ", -1)).map(step -> operationOf(prefix, step.split(" ", -1))).collect(joining(","));
+
+    HttpResponse<String> answer = send("POST", "/v1/batch", "{'then':[" + operations + "]}");
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+  }
+
+  private static String operationOf(String prefix, String[] step) {
+    String value = step.length == 2 ? "" : ",'value':'" + Base64.getEncoder().encodeToString(new byte[Integer.parseInt(step[2])]) + "'";
+    return "{'op':'%s','key':'%s'%s}".formatted(step[0], prefix + step[1], value);
   }
 }

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -42,8 +43,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** In each service, a client fills a quota while another one writes on. A deletion makes room again. */
@@ -78,11 +84,19 @@ class FullQuotasTest {
     return result.out();
   }
 
-  /** Waits until each node knows the state. */
   private static void awaitFull(String prefix, boolean isFull) {
+    awaitState(prefix, quota -> quota.path("full").asBoolean() == isFull);
+  }
+
+  private static void awaitBytes(String prefix, long bytes) {
+    awaitState(prefix, quota -> quota.at("/used/bytes").asLong() == bytes);
+  }
+
+  /** Waits until each node knows the state. */
+  private static void awaitState(String prefix, Predicate<JsonNode> holds) {
     nodes.ids().forEach(id -> Await.until(id + " knows the state of " + prefix, () ->
         new ObjectMapper().readTree(nodes.get(id, "/v1/quotas").body()).path("quotas").valueStream().anyMatch(quota ->
-            quota.path("prefix").asText().equals(prefix) && quota.path("counted").asBoolean() && quota.path("full").asBoolean() == isFull)));
+            quota.path("prefix").asText().equals(prefix) && quota.path("counted").asBoolean() && holds.test(quota))));
   }
 
   private static void assertThatItIsRefused(ThrowingCallable write, String text) {
@@ -101,7 +115,6 @@ class FullQuotasTest {
 
     assertThatItIsRefused(() -> store.put("shop/3", ""), "the quota of 'shop/' has no room for this write: it uses 2.0 KiB of 2.0 KiB");
     assertThatItIsRefused(() -> store.transact(tx -> {
-      tx.delete("shop/1");
       tx.put("neighbour/half", "");
       tx.add("shop/count", 1);
     }), "'shop/'");
@@ -118,6 +131,41 @@ class FullQuotasTest {
     store.put("shop/3", "");
     flotilla("quota remove shop/");
     assertThat(flotilla("quota list")).doesNotContain("shop/ ");
+  }
+
+  @Test
+  void keysCanBeRewrittenAndTraded() throws Exception {
+    List.of("stock/a", "stock/b").forEach(key -> store.put(key, KILOBYTE));
+    store.put("stock/count", "10");
+    flotilla("quota set stock/ --size 1500");
+    awaitFull("stock/", true);
+
+    store.put("stock/a", KILOBYTE);
+    assertThat(store.add("stock/count", -1)).isEqualTo(9);
+    assertThat(nodes.sendJson("n1", "PUT", "/v1/kv/stock/a", KILOBYTE, "If-None-Match", "*").statusCode()).isEqualTo(412);
+    assertThatItIsRefused(() -> store.put("stock/a", KILOBYTE + "x"), "'stock/'");
+    store.transact(tx -> {
+      tx.delete("stock/a");
+      tx.put("stock/summary", KILOBYTE.substring(100));
+    });
+
+    store.put("stock/b", "");
+    awaitFull("stock/", false);
+  }
+
+  @Test
+  void cellsCanBeRewritten() throws Exception {
+    Table table = store.table("pages");
+    table.create(Family.named("f").withVersions(1), Family.named("old").withVersions(3));
+    List.of("f:a", "old:a").forEach(column -> table.set("row", column, KILOBYTE));
+    flotilla("quota set tables/pages/ --size 1500");
+    awaitFull("tables/pages/", true);
+
+    table.set("row", "f:a", KILOBYTE);
+    assertThatItIsRefused(() -> table.set("row", "old:a", ""), "'tables/pages/'");
+
+    table.set("row", "f:a", "");
+    awaitFull("tables/pages/", false);
   }
 
   @Test
@@ -142,7 +190,7 @@ class FullQuotasTest {
       tables/retried/ | /v1/tables/retried/rows/a      | {"ops":[{"op":"increment","column":"f:n","by":1}]}
       """)
   void aRetryGetsTheReplyOfItsFirstAttempt(String prefix, String path, String body) throws Exception {
-    store.table("retried").create(Family.named("f"));
+    store.table("retried").create(Family.named("f").withVersions(5));
     String session = UUID.randomUUID().toString();
     HttpResponse<String> first = nodes.sendJson("n1", "POST", path, body, "Flotilla-Session", session, "Flotilla-Sequence", "1");
     flotilla("quota set %s --keys 1".formatted(prefix));
@@ -204,15 +252,16 @@ class FullQuotasTest {
       List.of("logs", "neighbour").forEach(bucket -> s3.createBucket(request -> request.bucket(bucket)));
       flotilla("quota set s3://logs --size 2kB");
       awaitFull("s3://logs", false);
-      assertThatItIsRefused(() -> put(s3, "logs", "large", KILOBYTE.repeat(3000)));
+      assertThatItIsRefused("logs", () -> put(s3, "logs", "large", KILOBYTE.repeat(3000)));
       put(s3, "logs", "a", KILOBYTE);
       String upload = s3.createMultipartUpload(request -> request.bucket("logs").key("b")).uploadId();
       s3.uploadPart(request -> request.bucket("logs").key("b").uploadId(upload).partNumber(1), RequestBody.fromString(KILOBYTE));
       awaitFull("s3://logs", true);
 
       put(s3, "neighbour", "a", KILOBYTE);
-      assertThatItIsRefused(() -> put(s3, "logs", "c", ""));
-      assertThatItIsRefused(() -> s3.copyObject(request -> request.sourceBucket("neighbour").sourceKey("a").destinationBucket("logs").destinationKey("c")));
+      assertThatItIsRefused("logs", () -> put(s3, "logs", "c", ""));
+      assertThatItIsRefused("logs",
+          () -> s3.copyObject(request -> request.sourceBucket("neighbour").sourceKey("a").destinationBucket("logs").destinationKey("c")));
       assertThat(s3.getObjectAsBytes(request -> request.bucket("logs").key("a")).asUtf8String()).isEqualTo(KILOBYTE);
 
       s3.abortMultipartUpload(request -> request.bucket("logs").key("b").uploadId(upload));
@@ -221,12 +270,92 @@ class FullQuotasTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"retried-put, false, 600000", "retried-version, true, 600000", "retried-large, false, 2000000", "large-version, true, 2000000"})
+  void theRetryOfAPutSucceeds(String bucket, boolean hasVersions, int bytes) throws Exception {
+    try (S3Client s3 = files.client("n1"); S3Client retrying = clientThatLosesFirstResponses(bucket, bytes)) {
+      createBucket(s3, bucket, "--size " + bytes * 5 / 3);
+      if (hasVersions) {
+        s3.putBucketVersioning(request -> request.bucket(bucket).versioningConfiguration(versioning -> versioning.status("Enabled")));
+      }
+
+      put(retrying, bucket, "a", "x".repeat(bytes));
+
+      assertThat(s3.listObjectVersions(request -> request.bucket(bucket)).versions()).hasSize(1);
+      assertThatItIsRefused(bucket, () -> put(s3, bucket, hasVersions ? "a" : "b", "x".repeat(bytes)));
+    }
+  }
+
+  @Test
+  void theRetriesOfCopiesPartsAndAppendsSucceed() throws Exception {
+    String large = KILOBYTE.repeat(2000);
+    try (S3Client s3 = files.client("n1"); S3Client copying = clientThatLosesFirstResponses("copies", 2000);
+        S3Client uploading = clientThatLosesFirstResponses("parts", large.length());
+        S3Client appending = clientThatLosesFirstResponses("appends", large.length())) {
+      createBucket(s3, "copies", "--size 2000");
+      put(s3, "copies", "a", KILOBYTE);
+      copying.copyObject(request -> request.sourceBucket("copies").sourceKey("a").destinationBucket("copies").destinationKey("b"));
+
+      createBucket(s3, "parts", "--size " + large.length());
+      String upload = s3.createMultipartUpload(request -> request.bucket("parts").key("a")).uploadId();
+      String etag = uploading.uploadPart(request -> request.bucket("parts").key("a").uploadId(upload).partNumber(1),
+          RequestBody.fromString(large)).eTag();
+      uploading.completeMultipartUpload(request -> request.bucket("parts").key("a").uploadId(upload)
+          .multipartUpload(all -> all.parts(CompletedPart.builder().partNumber(1).eTag(etag).build())));
+
+      createBucket(s3, "appends", "--size " + large.length());
+      appending.putObject(request -> request.bucket("appends").key("log").writeOffsetBytes(0L)
+          .overrideConfiguration(headers -> headers.putHeader("x-amz-client-token", "first")), RequestBody.fromString(large));
+      assertThat(s3.headObject(request -> request.bucket("appends").key("log")).contentLength()).isEqualTo(large.length());
+    }
+  }
+
+  @Test
+  void aReplacementCountsOnlyTheDifference() throws Exception {
+    try (S3Client s3 = files.client("n1")) {
+      createBucket(s3, "site", "--size 1500 --keys 1");
+      put(s3, "site", "a", KILOBYTE);
+      awaitFull("s3://site", true);
+
+      assertThatItIsRefused("site", () -> put(s3, "site", "a", "x".repeat(1501)));
+      s3.copyObject(request -> request.sourceBucket("site").sourceKey("a").destinationBucket("site").destinationKey("a")
+          .metadataDirective("REPLACE").contentType("text/html"));
+      String upload = s3.createMultipartUpload(request -> request.bucket("site").key("a")).uploadId();
+      s3.uploadPart(request -> request.bucket("site").key("a").uploadId(upload).partNumber(1), RequestBody.fromString(KILOBYTE));
+      s3.abortMultipartUpload(request -> request.bucket("site").key("a").uploadId(upload));
+      awaitBytes("s3://site", 1000);
+      put(s3, "site", "a", "x".repeat(1500));
+    }
+  }
+
+  private static void createBucket(S3Client s3, String bucket, String limits) throws IOException, InterruptedException {
+    s3.createBucket(request -> request.bucket(bucket));
+    flotilla("quota set s3://%s %s".formatted(bucket, limits));
+    awaitFull("s3://" + bucket, false);
+  }
+
+  /** The first attempt of each call seems to fail, once all nodes know that the bucket has this many bytes. */
+  private static S3Client clientThatLosesFirstResponses(String bucket, long bytes) {
+    ExecutionInterceptor loss = new ExecutionInterceptor() {
+      @Override
+      public SdkHttpResponse modifyHttpResponse(Context.ModifyHttpResponse attempt, ExecutionAttributes attributes) {
+        boolean isFirst = attempt.httpRequest().firstMatchingHeader("amz-sdk-request").orElseThrow().contains("attempt=1");
+        if (!isFirst || !attempt.httpResponse().isSuccessful()) {
+          return attempt.httpResponse();
+        }
+        awaitBytes("s3://" + bucket, bytes);
+        return attempt.httpResponse().toBuilder().statusCode(502).build();
+      }
+    };
+    return files.clientBuilder("n2").overrideConfiguration(settings -> settings.addExecutionInterceptor(loss)).build();
+  }
+
   private static void put(S3Client s3, String bucket, String key, String text) {
     s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text));
   }
 
-  private static void assertThatItIsRefused(ThrowingCallable call) {
-    assertThatThrownBy(call).hasMessageContaining("the quota of 's3://logs'").isInstanceOfSatisfying(S3Exception.class, refusal ->
+  private static void assertThatItIsRefused(String bucket, ThrowingCallable call) {
+    assertThatThrownBy(call).hasMessageContaining("the quota of 's3://%s'", bucket).isInstanceOfSatisfying(S3Exception.class, refusal ->
         assertThat(refusal.statusCode() + " " + refusal.awsErrorDetails().errorCode()).isEqualTo("403 QuotaExceeded"));
   }
 

@@ -1,6 +1,5 @@
 package io.flotilla.http.store;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.cluster.quota.QuotaGuard;
@@ -13,6 +12,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.quota.KeyGrowth;
+import io.flotilla.kv.quota.NetGrowth;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -25,24 +25,21 @@ record Quotas(QuotaGuard guard, KvClient client) {
 
   CompletionStage<KvReply> execute(KvRequest.Write write, Optional<SessionStamp> stamp) {
     Supplier<CompletionStage<KvReply>> send = () -> stamp.isPresent() ? client.execute(write, stamp.get()) : client.execute(write);
-    Optional<QuotaUse> full = KeyGrowth.obstacleTo(write, guard);
-    if (full.isEmpty()) {
-      return send.get();
-    }
-    Supplier<CompletionStage<KvReply>> refuse = () -> refuseUnlessAnswered(full.get(), write.keys().getFirst(), stamp, send);
-    if (!(write instanceof KvRequest.Put(var key, var value, KvRequest.Condition.RevisionIs _, _))) {
-      return refuse.get();
-    }
-    // A compare-and-set that adds nothing passes, because it renews and releases locks in plain keys, such as ShedLock's.
-    return client.execute(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)).thenCompose(current -> switch (current) {
-      case KvReply.Found found when found.value().length >= value.length -> send.get();
-      case KvReply.Unavailable _ -> completedFuture(current);
-      default -> refuse.get();
+    return KeyGrowth.obstacleTo(write, guard).isEmpty() ? send.get() : sendUnlessItGrows(write, stamp, send);
+  }
+
+  <T> CompletionStage<T> sendUnlessItGrows(KvRequest.Write write, Optional<SessionStamp> stamp, Supplier<CompletionStage<T>> send) {
+    return NetGrowth.judge(write, guard, client).thenCompose(verdict -> switch (verdict) {
+      case NetGrowth.Verdict.Passes _ -> send.get();
+      case NetGrowth.Verdict.Refused(var full) -> refuseUnlessAnswered(full, write.keys().getFirst(), stamp, send);
+      case NetGrowth.Verdict.Undecided _ ->
+          failedFuture(Problem.unavailable("the quota is full, and the store does not tell what this write replaces", 1).refused());
     });
   }
 
   /** An earlier attempt with this stamp may have filled the quota. Then {@code send} gets its reply from the session. */
-  <T> CompletionStage<T> refuseUnlessAnswered(QuotaUse full, Key firstKey, Optional<SessionStamp> stamp, Supplier<CompletionStage<T>> send) {
+  private <T> CompletionStage<T> refuseUnlessAnswered(QuotaUse full, Key firstKey, Optional<SessionStamp> stamp,
+      Supplier<CompletionStage<T>> send) {
     if (stamp.isEmpty()) {
       return failedFuture(refusalOf(full));
     }

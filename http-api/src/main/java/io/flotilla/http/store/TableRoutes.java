@@ -16,8 +16,8 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
-import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.quota.KeyGrowth;
 import io.flotilla.kv.row.Mutation;
@@ -208,8 +208,11 @@ public final class TableRoutes {
     Optional<SessionStamp> stamp = headers.stamp();
     return mutation -> {
       Supplier<CompletionStage<Mutated>> send = () -> stamp.isPresent() ? table.mutate(row, mutation, stamp.get()) : table.mutate(row, mutation);
-      return KeyGrowth.obstacleTo(name, row, mutation, http.quotas())
-          .map(full -> quotas.refuseUnlessAnswered(full, Key.of(TableKeys.ofRow(name, row)), stamp, send)).orElseGet(send);
+      if (KeyGrowth.obstacleTo(name, row, mutation, http.quotas()).isEmpty()) {
+        return send.get();
+      }
+      return catalog.rulesOf(name)
+          .thenCompose(rules -> quotas.sendUnlessItGrows(new KvRequest.MutateRow(name, row, mutation, rules), stamp, send));
     };
   }
 

@@ -11,10 +11,13 @@ import io.flotilla.kv.row.TableKeys;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the requests that may add data under a full quota. A batch is judged as a whole before it is sent, so none is half applied. */
+/**
+ * Finds the requests that may add data under a full quota, without a read. {@link NetGrowth} decides about these. A batch is judged
+ * as a whole before it is sent, so none is half applied.
+ */
 public final class KeyGrowth {
   /** No key has this revision. REST uses the condition for a branch that must fail. */
-  private static final KvRequest.Condition NEVER = new KvRequest.Condition.RevisionIs(0);
+  static final KvRequest.Condition NEVER = new KvRequest.Condition.RevisionIs(0);
 
   private KeyGrowth() {}
 
@@ -47,7 +50,7 @@ public final class KeyGrowth {
         .map(column -> TableKeys.ofColumn(table, row, column).getBytes(UTF_8));
   }
 
-  private static Stream<String> growingColumnOf(Mutation.RowStep step) {
+  static Stream<String> growingColumnOf(Mutation.RowStep step) {
     if (step instanceof Mutation.SetCell set) {
       return Stream.of(set.column());
     }

@@ -54,6 +54,12 @@ public record StoredColumn(List<CellVersion> versions) {
     return versions.stream().findFirst();
   }
 
+  /** Later than all versions. Otherwise a write from a node with a slow clock would be hidden by an earlier write. */
+  public long nextTimestamp(long nowMicros) {
+    long afterNewest = newest().map(newest -> newest.timestamp() + 1).orElse(0L);
+    return Math.min(Math.max(nowMicros, afterNewest), TableLimits.MAX_TIMESTAMP);
+  }
+
   /** Adds a version, or replaces the one with the same timestamp. */
   public StoredColumn with(CellVersion added) {
     Stream<CellVersion> others = versions.stream().filter(version -> version.timestamp != added.timestamp);

@@ -128,15 +128,9 @@ final class RowRun {
 
   private void set(Mutation.SetCell set) {
     StoredColumn before = live(set.column());
-    long timestamp = set.timestamp().orElseGet(() -> nextTimestamp(before));
+    long timestamp = set.timestamp().orElseGet(() -> before.nextTimestamp(rules.nowMicros()));
     write(set.column(), before.with(new CellVersion(timestamp, set.value())));
     results.add(new RowMutated.StepResult(Optional.of(timestamp), Optional.empty(), false));
-  }
-
-  /** Later than all versions. Otherwise a write from a node with a slow clock would be hidden by an earlier write. */
-  private long nextTimestamp(StoredColumn column) {
-    long afterNewest = column.newest().map(newest -> newest.timestamp() + 1).orElse(0L);
-    return Math.min(Math.max(rules.nowMicros(), afterNewest), TableLimits.MAX_TIMESTAMP);
   }
 
   private Optional<KvReply> increment(String column, long by) {
@@ -150,7 +144,7 @@ final class RowRun {
     if (overflows) {
       return conflict(column, "has " + number.getAsLong() + ", and adding " + by + " would exceed 64 bits");
     }
-    long timestamp = nextTimestamp(before);
+    long timestamp = before.nextTimestamp(rules.nowMicros());
     write(column, before.with(new CellVersion(timestamp, Decimal.format(sum))));
     results.add(new RowMutated.StepResult(Optional.of(timestamp), Optional.of(sum), false));
     return Optional.empty();

@@ -7,6 +7,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.row.Family;
 import io.flotilla.kv.row.TableKeys;
 import io.flotilla.kv.row.TableNames;
+import io.flotilla.kv.row.TableRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,11 @@ public final class Catalog {
 
   public CompletableFuture<Optional<Definition>> describe(String name) {
     return definitions.read(TableNames.checkTable(name)).toCompletableFuture();
+  }
+
+  /** The rules that a mutation would get now. */
+  public CompletableFuture<TableRules> rulesOf(String name) {
+    return describe(name).thenApply(found -> definitions.rulesOf(found.orElseThrow(() -> TableException.unknown(name)).table().families()));
   }
 
   /** All tables, ordered by name. */

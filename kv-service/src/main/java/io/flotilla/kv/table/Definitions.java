@@ -102,7 +102,7 @@ final class Definitions {
     return clock.nanos() - cached.sentNanos < CACHE_TIME.toNanos();
   }
 
-  private TableRules rulesOf(SortedMap<String, Family> families) {
+  TableRules rulesOf(SortedMap<String, Family> families) {
     return new TableRules(families, TimeUnit.MILLISECONDS.toMicros(Math.max(0, clock.millis())));
   }
 }

@@ -1,7 +1,6 @@
 package io.flotilla.mapreduce.engine;
 
 import io.flotilla.cluster.quota.QuotaGuard;
-import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.cluster.throttle.Demand;
 import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.cluster.throttle.Ticket;
@@ -13,9 +12,9 @@ import io.flotilla.kv.RowMutated;
 import io.flotilla.kv.RowsRead;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.quota.KeyGrowth;
+import io.flotilla.kv.quota.NetGrowth;
 import io.flotilla.traffic.Tenant;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -42,17 +41,25 @@ public record ThrottledStore(KvClient store, Throttle throttle, QuotaGuard quota
   }
 
   private CompletionStage<KvAnswer> inTurn(KvRequest request, Supplier<CompletionStage<KvAnswer>> send) {
-    Optional<QuotaUse> full = KeyGrowth.obstacleTo(request, quotas);
-    if (full.isPresent()) {
-      return CompletableFuture.completedFuture(new KvReply.Conflict(full.get().refusal()));
-    }
     long bytes = request instanceof KvRequest.Write write ? write.firstKey().length + write.valueBytes() : 0;
     Demand.Kind kind = request instanceof KvRequest.Write ? Demand.Kind.ofWrite(bytes) : Demand.Kind.SCAN;
     Ticket ticket = throttle.enter(new Demand(JOBS, kind, bytes, timeout, () -> true));
     return ticket.turn()
-        .thenComposeAsync(isAdmitted -> isAdmitted ? send.get() : CompletableFuture.completedFuture(REFUSED),
+        .thenComposeAsync(isAdmitted -> isAdmitted ? withinQuotas(request, send) : CompletableFuture.completedFuture(REFUSED),
             ticket.isQueued() ? executor : Runnable::run)
         .whenComplete((answer, _) -> end(ticket, answer));
+  }
+
+  /** A backup task or a second attempt writes the same records again. That must not fail a job whose output just fits. */
+  private CompletionStage<KvAnswer> withinQuotas(KvRequest request, Supplier<CompletionStage<KvAnswer>> send) {
+    if (!(request instanceof KvRequest.Write write) || KeyGrowth.obstacleTo(write, quotas).isEmpty()) {
+      return send.get();
+    }
+    return NetGrowth.judge(write, quotas, store).thenCompose(verdict -> switch (verdict) {
+      case NetGrowth.Verdict.Passes _ -> send.get();
+      case NetGrowth.Verdict.Refused(var full) -> CompletableFuture.completedFuture(new KvReply.Conflict(full.refusal()));
+      case NetGrowth.Verdict.Undecided _ -> CompletableFuture.completedFuture(REFUSED);
+    });
   }
 
   private static void end(Ticket ticket, KvAnswer answer) {
