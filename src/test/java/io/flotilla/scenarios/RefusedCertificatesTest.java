@@ -22,9 +22,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,8 +70,21 @@ class RefusedCertificatesTest {
           "flotilla_tls_certificates_refused_total{port=\"etcd\"} 2.0",
           "flotilla_tls_certificates_refused_total{port=\"zookeeper\"} 2.0",
           "flotilla_tls_certificates_refused_total{port=\"remoting\"} 6.0");
+      expectLinesForClientsWithoutTls();
     } finally {
       node.destroyForcibly().waitFor();
+    }
+  }
+
+  private void expectLinesForClientsWithoutTls() throws IOException {
+    Map<String, Integer> ports = Map.of("rest", 0, "etcd", 1, "zookeeper", 2, "s3", BLOCKS.size());
+    for (Map.Entry<String, Integer> port : ports.entrySet()) {
+      try (Socket socket = connect(port.getValue())) {
+        socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        String start = "refused: port=%s kind=credentials address=%s:".formatted(port.getKey(), clientOf(port.getValue()));
+        Await.until(start, () -> Files.readAllLines(folder.resolve("log")).stream()
+            .anyMatch(line -> line.contains(start) && line.contains("the client does not use TLS")));
+      }
     }
   }
 

@@ -16,6 +16,11 @@ public record Refusal(ClientPort port, Kind kind, ClientAddress address, String 
 
   /** The part of a refusal that is known where a request fails. The port adds the client. */
   public record Cause(Kind kind, String reason, String setting) {
+    /** A cause that no setting decides. */
+    public Cause(Kind kind, String reason) {
+      this(kind, reason, "");
+    }
+
     public Refusal of(ClientPort port, ClientAddress address, String user) {
       return new Refusal(port, kind, address, user, reason, setting);
     }

@@ -7,6 +7,7 @@ import io.flotilla.cluster.quota.QuotaScope;
 import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Answers;
+import io.flotilla.http.BodyLimit;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Numbers;
@@ -185,7 +186,7 @@ public final class TableRoutes {
   private CompletionStage<Response> mutate(Call call) {
     Function<Mutation, CompletionStage<Mutated>> writer = writerOf(call);
     call.checkJson();
-    return http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
+    return http.bodies().read(call.request(), BodyLimit.ofBatch(http.settings()), body -> {
       Mutation mutation = TableParser.mutation(body, http.settings().maxValueBytes());
       return http.throttled().write(call, body.length, () -> writer.apply(mutation).thenApply(TableAnswers::ofMutation));
     });

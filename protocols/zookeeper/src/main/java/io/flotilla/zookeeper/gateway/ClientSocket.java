@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.List;
 
@@ -41,6 +42,6 @@ public interface ClientSocket {
     record Authenticated(byte[] token, String name) implements SaslStep {}
 
     /** {@code claimedUser} is empty if the client has not named one. */
-    record Failed(String claimedUser, RefusalCause cause) implements SaslStep {}
+    record Failed(String claimedUser, Refusal.Cause cause) implements SaslStep {}
   }
 }

@@ -223,7 +223,7 @@ final class Connection {
 
   void close(CloseReason reason) {
     if (isOpen()) {
-      RefusalCause.of(reason).ifPresent(reports::onRefused);
+      RefusalCauses.of(reason).ifPresent(reports::onRefused);
       release(reason);
       socket.close(reason);
     }

@@ -29,7 +29,7 @@ final class Credentials {
 
   record Accepted(byte[] body) implements Outcome {}
 
-  record Refused(RefusalCause cause) implements Outcome {}
+  record Refused(Refusal.Cause cause) implements Outcome {}
 
   private final GatewaySettings settings;
   private final ClientSocket socket;
@@ -63,8 +63,8 @@ final class Credentials {
     return !settings.requiresAuthentication() || has(Identity.SASL) || has(Identity.X509);
   }
 
-  RefusalCause whyNotAdmitted() {
-    return has(Identity.DIGEST) ? RefusalCause.ONLY_DIGEST : RefusalCause.NO_LOGIN;
+  Refusal.Cause whyNotAdmitted() {
+    return has(Identity.DIGEST) ? RefusalCauses.ONLY_DIGEST : RefusalCauses.NO_LOGIN;
   }
 
   /** The proven user, or else the name that the client has given last. Empty if there is neither. */
@@ -76,8 +76,8 @@ final class Credentials {
     return switch (auth.scheme()) {
       case Identity.DIGEST -> onDigest(new String(auth.credential(), StandardCharsets.UTF_8));
       case Identity.IP     -> new Accepted(NO_BODY);
-      case Identity.X509   -> has(Identity.X509) ? new Accepted(NO_BODY) : new Refused(RefusalCause.NO_CERTIFICATE);
-      default -> new Refused(new RefusalCause(Refusal.Kind.UNSUPPORTED,
+      case Identity.X509   -> has(Identity.X509) ? new Accepted(NO_BODY) : new Refused(RefusalCauses.NO_CERTIFICATE);
+      default -> new Refused(new Refusal.Cause(Refusal.Kind.UNSUPPORTED,
           "addauth must have the scheme digest, ip or x509, not the scheme " + auth.scheme()));
     };
   }
@@ -109,7 +109,7 @@ final class Credentials {
   private Outcome add(Identity identity, byte[] body) {
     List<Identity> all = Stream.concat(caller.identities().stream(), Stream.of(identity)).distinct().toList();
     if (all.stream().mapToLong(Identity::sizeBytes).sum() > MAX_BYTES) {
-      return new Refused(new RefusalCause(Refusal.Kind.LIMIT,
+      return new Refused(new Refusal.Cause(Refusal.Kind.LIMIT,
           "the identities of a connection must take at most %s bytes".formatted(MAX_BYTES)));
     }
     caller = callerOf(all);

@@ -201,7 +201,7 @@ final class RequestBatches {
       connection.reports().onAnswers(batch, answers);
       onAnswers(answers);
     } else if (outcome instanceof TreeOutcome.Full && !isClosingSession()) {
-      connection.reports().onRefused(RefusalCause.GROUP_IS_FULL);
+      connection.reports().onRefused(RefusalCauses.GROUP_IS_FULL);
       onAnswers(Collections.nCopies(requestCount, Answer.withoutBody(lastZxid, ErrorCode.QUOTA_EXCEEDED)));
     } else {
       connection.closeFor(outcome);

@@ -4,6 +4,7 @@ import static io.flotilla.traffic.Refusal.Kind.LIMIT;
 import static io.flotilla.traffic.Refusal.Kind.PERMISSION;
 import static io.flotilla.traffic.Refusal.Kind.UNSUPPORTED;
 
+import io.flotilla.traffic.Refusal;
 import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.Multis;
 import io.flotilla.zookeeper.wire.ErrorCode;
@@ -21,22 +22,22 @@ final class RequestRefusals {
   private RequestRefusals() {}
 
   /** For a request that the parser has refused with this code. */
-  static RefusalCause ofUnserved(Waiting request, ErrorCode code) {
+  static Refusal.Cause ofUnserved(Waiting request, ErrorCode code) {
     if (code == ErrorCode.UNIMPLEMENTED) {
-      return new RefusalCause(UNSUPPORTED, "the opcode %s is not supported".formatted(request.operation().opcode()));
+      return new Refusal.Cause(UNSUPPORTED, "the opcode %s is not supported".formatted(request.operation().opcode()));
     }
     if (code == ErrorCode.RECONFIG_DISABLED) {
-      return new RefusalCause(UNSUPPORTED, "reconfig is not supported; to change the membership, use: flotilla nodes");
+      return new Refusal.Cause(UNSUPPORTED, "reconfig is not supported; to change the membership, use: flotilla nodes");
     }
     if (code == ErrorCode.BAD_ARGUMENTS) {
-      return new RefusalCause(LIMIT, "a multi has more than %s operations; to allow that, run: flotilla upgrade finish"
+      return new Refusal.Cause(LIMIT, "a multi has more than %s operations; to allow that, run: flotilla upgrade finish"
           .formatted(RequestParser.MAX_MULTI_PARTS));
     }
-    return new RefusalCause(UNSUPPORTED, "a request of the type %s cannot be decoded".formatted(request.title()));
+    return new Refusal.Cause(UNSUPPORTED, "a request of the type %s cannot be decoded".formatted(request.title()));
   }
 
   /** For an answer of the tree. Of a {@code multi} or {@code multiRead}, only the first refused part counts. */
-  static Optional<RefusalCause> of(Waiting request, Answer answer) {
+  static Optional<Refusal.Cause> of(Waiting request, Answer answer) {
     if (answer.error() == ErrorCode.MARSHALLING_ERROR) {
       return Optional.of(ofLargeAnswer(request));
     }
@@ -52,21 +53,21 @@ final class RequestRefusals {
         .map(failure -> ofCode(failure.code(), request.title() + " of " + pathOf(request.decode(), failure.part())));
   }
 
-  private static RefusalCause ofLargeAnswer(Waiting request) {
+  private static Refusal.Cause ofLargeAnswer(Waiting request) {
     String reason = "the response to %s of %s is too large".formatted(request.title(), RequestReports.pathOf(request));
     return request.kind().isWrite()
-        ? new RefusalCause(LIMIT, reason + ", so the request was not applied", RefusalCause.MAX_FRAME_SIZE)
-        : new RefusalCause(LIMIT, reason + "; it may also take at most 1/32 of the replica's heap", RefusalCause.MAX_BYTES_IN_FLIGHT);
+        ? new Refusal.Cause(LIMIT, reason + ", so the request was not applied", RefusalCauses.MAX_FRAME_SIZE)
+        : new Refusal.Cause(LIMIT, reason + "; it may also take at most 1/32 of the replica's heap", RefusalCauses.MAX_BYTES_IN_FLIGHT);
   }
 
-  private static RefusalCause ofCode(ErrorCode code, String call) {
+  private static Refusal.Cause ofCode(ErrorCode code, String call) {
     if (code == ErrorCode.NO_AUTH) {
-      return new RefusalCause(PERMISSION, "an ACL does not allow " + call);
+      return new Refusal.Cause(PERMISSION, "an ACL does not allow " + call);
     }
     if (code == ErrorCode.QUOTA_EXCEEDED) {
-      return new RefusalCause(LIMIT, "a hard limit of setquota does not allow " + call, "flotilla.zookeeper.enforce-quotas");
+      return new Refusal.Cause(LIMIT, "a hard limit of setquota does not allow " + call, "flotilla.zookeeper.enforce-quotas");
     }
-    return new RefusalCause(UNSUPPORTED, ("the ACL in %s is empty, malformed or too large, has an unsupported scheme, "
+    return new Refusal.Cause(UNSUPPORTED, ("the ACL in %s is empty, malformed or too large, has an unsupported scheme, "
         + "or has the scheme auth although the client has no identity").formatted(call));
   }
 

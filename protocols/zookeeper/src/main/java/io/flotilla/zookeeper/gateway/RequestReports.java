@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
@@ -57,14 +58,14 @@ final class RequestReports {
     send(Kind.STREAMED, "notification", notice.change().path(), 0, notice.frame().length, "", 0);
   }
 
-  void onRefused(RefusalCause cause) {
-    gateway.requests.onRefused(cause.refusalOf(address, credentials.claimedUser()));
+  void onRefused(Refusal.Cause cause) {
+    gateway.requests.onRefused(cause.of(ClientPort.ZOOKEEPER, address, credentials.claimedUser()));
   }
 
   /** Reports the refusals among the tree's answers to the first requests of a batch. */
   void onAnswers(List<Waiting> batch, List<Answer> answers) {
     for (int i = 0; i < answers.size(); i++) {
-      Optional<RefusalCause> cause = RequestRefusals.of(batch.get(i), answers.get(i));
+      Optional<Refusal.Cause> cause = RequestRefusals.of(batch.get(i), answers.get(i));
       if (cause.isPresent()) {
         onRefused(cause.get());
       }

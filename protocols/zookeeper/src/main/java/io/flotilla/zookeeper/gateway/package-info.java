@@ -9,7 +9,7 @@
  *
  * <p>{@code WriteCalls} sends the writes, with the small reads between them. {@code ReadCall} gets the answers to other reads, and
  * {@code LargeReads} those that come in pieces. {@code HeldAnswers} and {@code EventMemory} limit what all connections hold back.
- * {@code RequestReports} reports each request and each {@code RefusalCause} to the node.
+ * {@code RequestReports} reports each request and each refusal to the node.
  *
  * <p>Each session caches the responses of its latest write batch, in case the writes are resent to a new leader. Responses
  * over 256 bytes share 8 MiB across all sessions, and the oldest are evicted first. A write that is resent after that is
@@ -20,4 +20,3 @@
  * are dropped.
  */
 package io.flotilla.zookeeper.gateway;
-

@@ -1,8 +1,9 @@
 package io.flotilla.zookeeper.socket;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
-import io.flotilla.zookeeper.gateway.RefusalCause;
+import io.flotilla.zookeeper.gateway.RefusalCauses;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -74,8 +75,8 @@ public final class FourLetterWords {
   }
 
   /** Present if these four bytes are a word of ZooKeeper that this port lacks. */
-  static Optional<RefusalCause> refusalOf(int firstBytes) {
-    return Optional.of(wordOf(firstBytes)).filter(NOT_OFFERED::contains).map(RefusalCause::ofWord);
+  static Optional<Refusal.Cause> refusalOf(int firstBytes) {
+    return Optional.of(wordOf(firstBytes)).filter(NOT_OFFERED::contains).map(RefusalCauses::ofWord);
   }
 
   private static String wordOf(int firstBytes) {

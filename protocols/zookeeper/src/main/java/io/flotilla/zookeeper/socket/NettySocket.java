@@ -8,11 +8,13 @@ import io.flotilla.port.budget.Holdings;
 import io.flotilla.port.budget.Share;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.ClientPort;
+import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
-import io.flotilla.zookeeper.gateway.RefusalCause;
+import io.flotilla.zookeeper.gateway.RefusalCauses;
 import io.flotilla.zookeeper.wire.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -138,16 +140,16 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
         answer.get().thenAccept(text -> onPortThread(() -> sendLast(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))));
   }
 
-  private RefusalCause causeOf(int refusedLength) {
+  private Refusal.Cause causeOf(int refusedLength) {
     if (identities.isEmpty()) {
-      return refusedLength >>> Short.SIZE == TLS_FIRST_BYTES ? RefusalCause.TLS_IS_OFF : RefusalCause.OTHER_PROTOCOL;
+      return refusedLength >>> Short.SIZE == TLS_FIRST_BYTES ? RefusalCauses.TLS_IS_OFF : RefusalCauses.OTHER_PROTOCOL;
     }
-    return refusedLength < 0 ? RefusalCause.OTHER_PROTOCOL : RefusalCause.ofLargeFrame(refusedLength);
+    return refusedLength < 0 ? RefusalCauses.OTHER_PROTOCOL : RefusalCauses.ofLargeFrame(refusedLength);
   }
 
-  private void report(RefusalCause cause) {
+  private void report(Refusal.Cause cause) {
     if (closeReason.isEmpty()) {
-      gateway.requests().onRefused(cause.refusalOf(address, userName));
+      gateway.requests().onRefused(cause.of(ClientPort.ZOOKEEPER, address, userName));
     }
   }
 
@@ -304,7 +306,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   /** Closes the socket at once, and drops what it has not sent. */
   void abort(CloseReason reason) {
-    RefusalCause.of(reason).ifPresent(this::report);
+    RefusalCauses.of(reason).ifPresent(this::report);
     end(reason);
     link.closeNow();
   }

@@ -1,7 +1,8 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.traffic.Refusal;
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
-import io.flotilla.zookeeper.gateway.RefusalCause;
+import io.flotilla.zookeeper.gateway.RefusalCauses;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,10 +40,10 @@ final class SaslExchange {
 
   SaslStep next(byte[] token) {
     if (users.isEmpty()) {
-      return new SaslStep.Failed("", RefusalCause.SASL_IS_OFF);
+      return new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF);
     }
     if (server.isEmpty() && token.length > 0 && token[0] == GSSAPI_TAG) {
-      return new SaslStep.Failed("", RefusalCause.NOT_DIGEST_MD5);
+      return new SaslStep.Failed("", RefusalCauses.NOT_DIGEST_MD5);
     }
     claimedUser = Optional.empty();
     isPasswordRight = false;
@@ -59,14 +60,14 @@ final class SaslExchange {
   }
 
   /** The JDK has only one exception, so its callbacks show how far the check has come. */
-  private RefusalCause whyFailed() {
+  private Refusal.Cause whyFailed() {
     if (claimedUser.isEmpty()) {
-      return RefusalCause.NOT_DIGEST_MD5;
+      return RefusalCauses.NOT_DIGEST_MD5;
     }
     if (isPasswordRight) {
-      return RefusalCause.OTHER_SASL_USER;
+      return RefusalCauses.OTHER_SASL_USER;
     }
-    return claimedUser.flatMap(users::passwordOf).isPresent() ? RefusalCause.WRONG_SASL_PASSWORD : RefusalCause.UNKNOWN_SASL_USER;
+    return claimedUser.flatMap(users::passwordOf).isPresent() ? RefusalCauses.WRONG_SASL_PASSWORD : RefusalCauses.UNKNOWN_SASL_USER;
   }
 
   /** The JDK asks for the name and its password in one call. An unknown name gets no password, and fails. */

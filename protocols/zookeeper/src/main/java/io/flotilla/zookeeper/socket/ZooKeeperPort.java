@@ -2,10 +2,12 @@ package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.node.Service;
 import io.flotilla.port.Link;
+import io.flotilla.port.RefusedConnections;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
+import io.flotilla.traffic.ClientPort;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.netty.bootstrap.ServerBootstrap;
@@ -40,6 +42,11 @@ public final class ZooKeeperPort implements Service {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
+      }
+
+      @Override
+      public RefusedConnections refusedConnections() {
+        return RefusedConnections.of(ClientPort.ZOOKEEPER, gateway.requests(), "flotilla.zookeeper.tls");
       }
 
       @Override

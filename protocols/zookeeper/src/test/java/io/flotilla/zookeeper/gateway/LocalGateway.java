@@ -49,7 +49,7 @@ final class LocalGateway implements TreeCalls, RequestListener {
   int nodeLevel = Level.HIGHEST;
   boolean isLeaderOld;
   boolean isFull;
-  ClientSocket.SaslStep saslStep = new ClientSocket.SaslStep.Failed("", RefusalCause.SASL_IS_OFF);
+  ClientSocket.SaslStep saslStep = new ClientSocket.SaslStep.Failed("", RefusalCauses.SASL_IS_OFF);
   /** Runs when the tree has refused a command because of its level. */
   Consumer<TreeCommand> afterRefusal = _ -> {};
   Runnable duringPause = () -> {};

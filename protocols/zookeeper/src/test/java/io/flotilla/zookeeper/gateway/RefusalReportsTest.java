@@ -83,7 +83,7 @@ class RefusalReportsTest {
 
   @Test
   void aWrongSaslPassword() {
-    gateway.saslStep = new ClientSocket.SaslStep.Failed("ann", RefusalCause.WRONG_SASL_PASSWORD);
+    gateway.saslStep = new ClientSocket.SaslStep.Failed("ann", RefusalCauses.WRONG_SASL_PASSWORD);
     gateway.connect().call(Opcode.SASL, new GetSASLRequest(SECRET.getBytes(UTF_8)));
 
     expect(gateway, Refusal.Kind.CREDENTIALS, "ann", "password is wrong", "sasl-users");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
-import io.flotilla.zookeeper.gateway.RefusalCause;
+import io.flotilla.zookeeper.gateway.RefusalCauses;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -106,8 +106,8 @@ class SaslTest {
   void anotherMechanismOrANodeWithoutUsersIsNoWrongPassword() {
     byte[] kerberos = {0x60, 1, 2};
 
-    assertThat(new SaslExchange(SaslUsers.parse(USERS)).next(kerberos)).isEqualTo(new SaslStep.Failed("", RefusalCause.NOT_DIGEST_MD5));
-    assertThat(new SaslExchange(SaslUsers.NONE).next(new byte[0])).isEqualTo(new SaslStep.Failed("", RefusalCause.SASL_IS_OFF));
+    assertThat(new SaslExchange(SaslUsers.parse(USERS)).next(kerberos)).isEqualTo(new SaslStep.Failed("", RefusalCauses.NOT_DIGEST_MD5));
+    assertThat(new SaslExchange(SaslUsers.NONE).next(new byte[0])).isEqualTo(new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF));
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.flotilla.traffic.ClientAddress;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
-import io.flotilla.zookeeper.gateway.RefusalCause;
+import io.flotilla.zookeeper.gateway.RefusalCauses;
 import io.flotilla.zookeeper.wire.Identity;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -108,7 +108,7 @@ final class SimulatedSocket implements ClientSocket {
 
   @Override
   public SaslStep sasl(byte[] token) {
-    return new SaslStep.Failed("", RefusalCause.SASL_IS_OFF);
+    return new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF);
   }
 
   @Override
