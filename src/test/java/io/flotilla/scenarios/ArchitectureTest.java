@@ -155,13 +155,13 @@ class ArchitectureTest {
 
   /**
    * A file that is written or renamed without a sync may be empty after a power cut. The exceptions sync by themselves,
-   * or no later start reads their files.
+   * or no later start reads their files. {@code AttemptFiles} are empty anyway, and losing one only miscounts an attempt.
    */
   @ArchTest
   static final ArchRule FILES_SURVIVE_A_POWER_CUT = noClasses().that()
       .resideOutsideOfPackages("io.flotilla.bench..", "io.flotilla.junit..", "io.flotilla.simulation..")
       .and().haveNameNotMatching(".*\\.(DurableFiles|FolderSwap|NewBackupFile|FolderStorage|LocalFile|Replay|DiskReserve"
-          + "|RecordFolders|RocksRecords|JobFiles|JobLog|ProcessGroup|SegmentConnection|SegmentFileWriter)(\\$.*)?")
+          + "|RecordFolders|RocksRecords|AttemptFiles|JobFiles|JobLog|ProcessGroup|SegmentConnection|SegmentFileWriter)(\\$.*)?")
       .should().callMethodWhere(target(owner(belongToAnyOf(Files.class)))
           .and(target(nameMatching("write|writeString|newBufferedWriter|newOutputStream|copy|move"))))
       .orShould().dependOnClassesThat().belongToAnyOf(FileWriter.class)

@@ -50,7 +50,7 @@ final class AttemptFiles {
   void add(AttemptId attempt) throws IOException {
     if (level.getAsInt() >= LEVEL) {
       Files.createDirectories(folder);
-      boolean _ = fileOf(attempt).toFile().createNewFile();
+      Files.write(fileOf(attempt), new byte[0]);
     }
   }
 
