@@ -24,6 +24,9 @@ package io.flotilla.codec;
  *
  * <p>Level 6: A job counts the files that it ignores. A node reports its address to its contacts. ZooKeeper's tree keeps
  * the use of its quotas.
+ *
+ * <p>Level 7: A stopping node reports that as a condition, and below this level does not answer. The note of a backup
+ * replaces one from a clock that was far ahead. S3's continuation tokens begin with a letter.
  */
 public final class Level {
   /** The level of every group until it is raised. */
