@@ -13,8 +13,6 @@
     <file><source>../node/target/flotilla-node-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>
-    <!-- In a checkout it is a link, about which Helm warns. -->
-    <file><source>../deploy/alerts.yml</source><outputDirectory>deploy/helm/files</outputDirectory></file>
     <file><source>../README.md</source></file>
     <file><source>../CHANGELOG.md</source></file>
     <file><source>../CONTRIBUTING.md</source></file>
@@ -33,7 +31,7 @@
     </fileSet>
     <fileSet>
       <directory>../deploy</directory><outputDirectory>deploy</outputDirectory>
-      <excludes><exclude>update-pods</exclude><exclude>helm/files/alerts.yml</exclude></excludes>
+      <excludes><exclude>update-pods</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>../deploy</directory><outputDirectory>deploy</outputDirectory>

@@ -86,6 +86,15 @@ class DeployFilesTest {
         .contains("version: " + BuildInfo.version(), "appVersion: " + BuildInfo.version());
   }
 
+  /** Flux drops the symbolic links of a chart. */
+  @Test
+  void theChartHasACopyOfTheAlerts() {
+    Path copy = Image.DEPLOY.resolve("helm/files/alerts.yml");
+
+    assertThat(Files.isSymbolicLink(copy)).as("is a link").isFalse();
+    assertThat(copy).hasSameBinaryContentAs(Image.DEPLOY.resolve("alerts.yml"));
+  }
+
   @ParameterizedTest(name = "{1}")
   @CsvSource(delimiter = '|', value = {
       "timeoutSeconds: 5 | timeoutSecond: 5 | timeoutSecond",
