@@ -22,6 +22,7 @@ public final class NodeBudget {
   private final AtomicLong unwrittenBytes = new AtomicLong();
   /** The logs of leaders beyond their shares of the cache. */
   private final AtomicLong keptBytes = new AtomicLong();
+  private volatile boolean wasNearlyFull;
 
   /** Takes the limits from the settings, which all replicas of the node share. */
   public NodeBudget(RaftGroupSettings settings) {
@@ -38,9 +39,15 @@ public final class NodeBudget {
     return freeStateBytes() == 0 && !isRoomComing();
   }
 
-  /** Whether a large command does not fit. A leader refuses what would exceed the limit, so the state rarely reaches it. */
+  /**
+   * Whether a large command does not fit. A leader refuses what would exceed the limit, so the state rarely reaches it. The answer
+   * changes back only with a margin. Otherwise each session that begins and ends could raise an alarm.
+   */
   public boolean isNearlyFull() {
-    return freeStateBytes() < Math.min(settings.maxCommandBytes(), settings.maxStateBytes() / 8) && !isRoomComing();
+    long commandBytes = Math.min(settings.maxCommandBytes(), settings.maxStateBytes() / 8);
+    boolean isNow = freeStateBytes() < commandBytes + (wasNearlyFull ? commandBytes / 2 : 0) && !isRoomComing();
+    wasNearlyFull = isNow;
+    return isNow;
   }
 
   private boolean isRoomComing() {

@@ -26,6 +26,18 @@ class NodeBudgetTest {
   }
 
   @Test
+  void aFullStoreHasRoomAgainOnlyWithAMargin() {
+    one.use(10 * MIB, 0);
+    assertThat(node.isNearlyFull()).isTrue();
+    one.use(10 * MIB - 5 * MIB / 4, 0);
+    assertThat(node.isNearlyFull()).isTrue();
+    one.use(8 * MIB, 0);
+    assertThat(node.isNearlyFull()).isFalse();
+    one.use(10 * MIB - 5 * MIB / 4, 0);
+    assertThat(node.isNearlyFull()).isFalse();
+  }
+
+  @Test
   void commandsInFlightCountTowardsBothLimits() {
     one.use(0, 3 * MIB);
     assertThat(other.hasRoomInFlight(MIB)).isTrue();

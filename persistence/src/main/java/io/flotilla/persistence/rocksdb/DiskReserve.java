@@ -27,6 +27,8 @@ final class DiskReserve {
 
   /** With less free space than this, the disk counts as full. Snapshots leave this much space for the log. */
   private final long minFreeBytes;
+  /** A full disk needs this much more to have room again. Otherwise the alarm would follow each file that RocksDB writes and deletes. */
+  private final long marginBytes;
 
   /** The size that the latest snapshot had reached when it ran out of space; 0 if it was saved. */
   private long refusedSnapshotBytes;
@@ -48,6 +50,7 @@ final class DiskReserve {
     this.file = file;
     this.reserveBytes = reserveBytes;
     this.minFreeBytes = reserveBytes / 4;
+    this.marginBytes = reserveBytes / 2;
     this.freeBytes = freeBytes;
   }
 
@@ -98,13 +101,14 @@ final class DiskReserve {
     isFilling = lastFreeBytes - free > MIB; // another program is filling the disk, and would use the reserve as well
     lastFreeBytes = free;
     neededBytes = reserveBytes + refusedSnapshotBytes + (reserveBytes == 0 ? 0 : workingBytes.getAsLong());
+    long wantedBytes = hasRoom ? neededBytes : neededBytes + marginBytes;
     if (isHeld()) {
-      setHasRoom(free >= neededBytes);
+      setHasRoom(free >= wantedBytes);
       if (!hasRoom && !isFilling && (free < minFreeBytes || refusedSnapshotBytes > 0)) {
         giveUp();
       }
     } else {
-      setHasRoom(free - reserveBytes >= neededBytes && write());
+      setHasRoom(free - reserveBytes >= wantedBytes && write());
     }
     roomBytes = hasRoom ? Math.max(0, free - neededBytes) : 0;
   }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Simulates a disk with a given size. The reserve is a real file, whose size is subtracted. */
 class DiskReserveTest {
   private static final long RESERVE = 4 << 20;
+  private static final long MARGIN = RESERVE / 2;
 
   @TempDir Path folder;
   private long spaceBytes = 10 * RESERVE;
@@ -65,11 +66,23 @@ class DiskReserveTest {
     leave(0);
     assertThat(heldBytes()).isZero();
     assertThat(reserve.hasRoom()).isFalse();
-    leave(2 * RESERVE - 1);
+    leave(2 * RESERVE + MARGIN - 1);
     assertThat(heldBytes()).isZero();
     assertThat(reserve.hasRoom()).isFalse();
-    leave(2 * RESERVE);
+    leave(2 * RESERVE + MARGIN);
     assertThat(heldBytes()).isEqualTo(RESERVE);
+    assertThat(reserve.hasRoom()).isTrue();
+  }
+
+  @Test
+  void aFullDiskHasRoomAgainOnlyWithAMargin() {
+    leave(RESERVE - 1);
+    leave(RESERVE + MARGIN - 1);
+    assertThat(reserve.hasRoom()).isFalse();
+
+    leave(RESERVE + MARGIN);
+    assertThat(reserve.roomBytes()).isEqualTo(MARGIN);
+    leave(RESERVE);
     assertThat(reserve.hasRoom()).isTrue();
   }
 
