@@ -27,6 +27,23 @@
 {{- end }}
 {{- end }}
 
+{{- /*
+Not empty if an upgrade of a parent chart adds this one, and no earlier cluster has left its ConfigMap, its StatefulSet or a claim.
+Without an API server, each lookup is empty. Then the list of claims is missing too, and the chart does not count as added.
+*/}}
+{{- define "flotilla.isAdded" -}}
+{{- $name := include "flotilla.name" . }}
+{{- $namespace := .Release.Namespace }}
+{{- if and .Release.IsUpgrade (not (lookup "v1" "ConfigMap" $namespace $name)) (not (lookup "apps/v1" "StatefulSet" $namespace $name)) }}
+{{- $claims := lookup "v1" "PersistentVolumeClaim" $namespace "" }}
+{{- $isAdded := not (empty $claims) }}
+{{- range $claims.items }}
+{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name }}{{ $isAdded = false }}{{ end }}
+{{- end }}
+{{- if $isAdded }}yes{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "flotilla.clientPorts" -}}
 https: 8080
 {{- if .Values.etcd.enabled }}

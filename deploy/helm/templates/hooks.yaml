@@ -8,14 +8,15 @@
 ---
 {{- $variables = dict "REPLICAS" .Values.replicas "CURRENT_REPLICAS" 0 }}
 {{ include "flotilla.hook" (dict "root" . "name" "check-rollback" "events" "pre-rollback" "script" "check.sh" "variables" $variables) }}
-{{- if or .Release.IsInstall (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-bootstrap" $name)) }}
+{{- $isAdded := include "flotilla.isAdded" . }}
+{{- if or .Release.IsInstall $isAdded (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-bootstrap" $name)) }}
 ---
 # The nodes may bootstrap a cluster only while this object exists. Otherwise pods that have all lost their volumes would start an empty one.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-bootstrap
-  annotations: { helm.sh/hook: pre-install, helm.sh/hook-weight: "-1" }
+  annotations: { helm.sh/hook: {{ ternary "pre-install" "pre-install,pre-upgrade" (empty $isAdded) | quote }}, helm.sh/hook-weight: "-1" }
 data: { FLOTILLA_CLUSTER_BOOTSTRAP: "on" }
 ---
 {{- $variables = dict "INITIAL_NODES" .Values.initialNodes }}
