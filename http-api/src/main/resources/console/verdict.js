@@ -65,7 +65,7 @@ function judge(nodes, groups) {
   const needed = nodes.filter(node => isUp(node) && node.neededBy.length > 0);
   if (needed.length > 0) {
     const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
-    const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose quorum`;
+    const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would refuse writes`;
     return [tone, ...faults, advice];
   }
   if (faults.length > 0) return [tone, ...faults, 'Each group keeps its quorum even if one more node fails'];

@@ -592,6 +592,22 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/nodes/{node}/prepare-stop:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: prepareStop
+      tags: [nodes]
+      summary: Ask whether this node may stop, and keep other nodes from stopping
+      description: After a yes, the node counts as stopping for a minute. Any other node than the named one answers 503.
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The answer, which may be no.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StopVerdict'}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/reclaim:
     post:
       operationId: reclaimSpace
@@ -683,6 +699,10 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Group'}
         id: {type: [string, 'null'], description: Null while the node does not know it.}
+        obstaclesToStop:
+          type: object
+          description: By node, why it must not stop now. A node with an empty list may stop.
+          additionalProperties: {type: array, items: {type: string}}
     ClusterNode:
       type: object
       required: [id, address, http, state, groups, shards, neededBy, zone]
@@ -693,7 +713,7 @@ components:
         state: {type: string, description: '`up` or `unreachable`.'}
         groups: {type: array, items: {type: string}, description: The groups with a replica on the node.}
         shards: {type: integer, description: The number of shards that these groups serve.}
-        neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
+        neededBy: {type: array, items: {type: string}, description: 'The groups whose writes need the node: for a majority, for room, or for the copies of a chunk.'}
         zone: {type: string, description: Empty if it has none.}
         conditions:
           type: array
@@ -704,7 +724,7 @@ components:
       type: object
       required: [kind, text]
       properties:
-        kind: {type: string, description: '`stalled_disk`, `stalled_files_disk`, `stalled_state_machine`, `quarantined_replica`, `full_disk` or `full_store`.'}
+        kind: {type: string, description: '`stalled_disk`, `stalled_files_disk`, `stalled_state_machine`, `quarantined_replica`, `full_disk`, `full_store` or `stopping`.'}
         text: {type: string}
         group: {type: [string, 'null'], description: Null if the condition concerns the whole node.}
     Upgrade:
@@ -903,7 +923,7 @@ components:
         disk:
           anyOf: [$ref: '#/components/schemas/Disk', type: 'null']
         expendable: {type: boolean, description: Whether `neededBy` is empty.}
-        neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
+        neededBy: {type: array, items: {type: string}, description: 'The groups whose writes need the node: for a majority, for room, or for the copies of a chunk.'}
         reachable: {type: boolean, description: The verdict of the failure detector.}
         chunks:
           type: [integer, 'null']
@@ -982,6 +1002,13 @@ components:
         logger: {type: string}
         level: {type: string}
         until: {type: string, format: date-time}
+    StopVerdict:
+      type: object
+      required: [id, okToStop, reasons]
+      properties:
+        id: {type: string}
+        okToStop: {type: boolean}
+        reasons: {type: array, items: {type: string}, description: Why the node must not stop now.}
     ReclaimResult:
       type: object
       required: [id, reclaimed]

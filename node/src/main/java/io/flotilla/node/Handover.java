@@ -45,8 +45,8 @@ final class Handover {
   }
 
   /**
-   * The working data voter with the longest log, because it has the least to catch up. Ties are broken by a hash of group and node. Otherwise one node would
-   * lead nearly all groups after a rolling restart.
+   * The working data voter with the longest log, because it has the least to catch up. A full one is the last choice, because it may
+   * refuse writes. Ties are broken by a hash of group and node. Otherwise one node would lead nearly all groups after a rolling restart.
    */
   static Optional<String> successor(GroupView group, String self, Map<String, NodeAnswer<List<NodeCondition>>> conditions) {
     if (!group.leader().equals(Optional.of(self))) {
@@ -55,9 +55,14 @@ final class Handover {
     return group.replicas().stream().filter(replica -> !replica.node().equals(self) && group.voters().contains(replica.node()))
         .filter(replica -> !PeerId.isWitness(replica.node()))
         .filter(replica -> ClusterHealth.whyDisabled(conditions.getOrDefault(replica.node(), new NodeAnswer.Silent<>()), group.id()).isEmpty())
-        .max(Comparator.comparingLong(ReplicaView::lastIndex)
+        .max(Comparator.comparing((ReplicaView replica) -> hasRoom(conditions.get(replica.node())))
+            .thenComparingLong(ReplicaView::lastIndex)
             .thenComparingInt(replica -> MurmurHash3.stringHashing().hash(group.id() + replica.node())))
         .map(ReplicaView::node);
+  }
+
+  private static boolean hasRoom(NodeAnswer<List<NodeCondition>> conditions) {
+    return conditions.orElse(List.of()).stream().noneMatch(NodeCondition::isFull);
   }
 
   /** Asks the replica directly. An operator's transfer reads the registry first, which would take too long for a hundred groups. */

@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.admin.StopPermit;
 import io.flotilla.cluster.check.CheckService;
 import io.flotilla.cluster.check.ConsistencyChecks;
 import io.flotilla.cluster.check.LastChecksClient;
@@ -35,6 +36,7 @@ import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.QuotaRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
 import io.flotilla.http.cluster.SpaceRoutes;
+import io.flotilla.http.cluster.StopRoutes;
 import io.flotilla.http.cluster.TopRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
@@ -135,8 +137,10 @@ final class NodeWiring {
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
     Certificates.watch(system, settings, metrics);
-    onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
-        () -> Handover.run(node, running.admin()));
+    onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships", () -> {
+      NodeHealth.of(node).stopNotice().begin();
+      return Handover.run(node, running.admin());
+    });
     links.ifPresent(on -> onStop(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-links", on::close));
     SilentStop.register(system);
   }
@@ -234,6 +238,7 @@ final class NodeWiring {
 
   private List<Route> allRoutes(Samples samples) {
     SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
+    StopPermit permit = new StopPermit(core.context().self().id(), running.admin(), NodeHealth.of(core.context()).stopNotice());
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
@@ -241,6 +246,7 @@ final class NodeWiring {
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
+        new StopRoutes(permit.self(), permit::request).routes(),
         new LogLevelRoutes(core.context().self().id(), ProcessLog.levels(system), http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class HandoverTest {
   private static final NodeAnswer<List<NodeCondition>> HEALTHY = new NodeAnswer.Answered<>(List.of());
@@ -26,6 +28,14 @@ class HandoverTest {
   void aStalledVoterNeverTakesOver() {
     List<NodeCondition> stalled = List.of(new NodeCondition(NodeCondition.Kind.STALLED_DISK, "the disk"));
     assertThat(Handover.successor(group("n1", REPLICAS), "n1", answers(new NodeAnswer.Answered<>(stalled)))).contains("n2");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"STOPPING", "FULL_STORE", "FULL_DISK"})
+  void aHealthyVoterIsPreferredDespiteItsShorterLog(NodeCondition.Kind kind) {
+    NodeAnswer<List<NodeCondition>> ofN3 = new NodeAnswer.Answered<>(List.of(new NodeCondition(kind, "it")));
+
+    assertThat(Handover.successor(group("n1", REPLICAS), "n1", answers(ofN3))).contains("n2");
   }
 
   @Test

@@ -53,7 +53,7 @@ class SystemdTest {
 
       String output = sandbox.run("\"$SCRIPTS/systemd.sh\" 'bash -e steps'");
 
-      assertThat(output).contains("n1 is needed for the majority of", "ok-to-stop: 3", "after the kill: hello", "Result=success")
+      assertThat(output).contains("n1 is needed for writes to", "ok-to-stop: 3", "after the kill: hello", "Result=success")
           .containsPattern("warning: \\d+-.* WARN .* FLOTILLA_PASWORD").containsPattern("warning: flotilla node: .*FLOTILLA_HTTP_PORT")
           .doesNotContainPattern("warning: .* INFO ").doesNotContain("finding: ");
     }

@@ -213,6 +213,8 @@ class SickNodeTest {
       Cli.Result result = EtcdPrograms.script(folder, "127.0.0.1:" + healthyPort, "etcdctl put a 1 && etcdctl endpoint health");
       assertThat(result.status()).as(result.err()).isZero();
       assertThat(healthy.call(Method.ALARM, "{}").path("alarms")).isEmpty();
+      Cli.until(answer -> answer.status() == 0, folder, "nodes", "ok-to-stop", "n1", "--endpoint", n2.url());
+      assertThat(Cli.run(folder, "nodes", "ok-to-stop", "n2", "--endpoint", n2.url()).err()).contains("n2 is needed for writes to ");
 
       n3.kill();
       Await.until("n2 lists the alarm that now stops writes",

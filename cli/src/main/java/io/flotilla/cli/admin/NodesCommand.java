@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code flotilla nodes}: the nodes of a cluster, and what each of them waits for. */
-@Command(name = "nodes", preprocessor = AdminRequests.ShowByDefault.class, subcommands = {OkToStopCommand.class, ReadyCommand.class},
+@Command(name = "nodes", preprocessor = AdminRequests.ShowByDefault.class,
+    subcommands = {OkToStopCommand.class, PrepareStopCommand.class, ReadyCommand.class, IsRemovedCommand.class},
     description = "Shows, drains, pauses, removes and repairs nodes.")
 public final class NodesCommand {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);

@@ -2,15 +2,8 @@ package io.flotilla.cli.admin;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.Endpoints;
-import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,17 +25,6 @@ final class ReadyCommand implements Callable<Integer> {
   }
 
   private List<String> obstacles() throws IOException {
-    List<String> obstacles = new ArrayList<>();
-    for (Map.Entry<URI, Endpoints.Answer> node : cluster.askEach(Request.get("/readyz")).entrySet()) {
-      Endpoints.Answer answer = node.getValue();
-      if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
-        boolean isRemoved = Endpoints.Problem.read(answer.body()).filter(problem -> problem.path("removed").asBoolean()).isPresent();
-        String reasons = Endpoints.Problem.detail(answer.body()).orElseGet(answer::problem);
-        obstacles.add("%s is %s: %s".formatted(node.getKey(), isRemoved ? "removed" : "not ready", reasons));
-      } else if (!answer.isOk()) {
-        throw new CommandFailedException("%s: %s".formatted(node.getKey(), answer.problem()));
-      }
-    }
-    return obstacles;
+    return ReadyProbe.ofEach(cluster).stream().flatMap(probe -> probe.whyNotReady().stream()).toList();
   }
 }

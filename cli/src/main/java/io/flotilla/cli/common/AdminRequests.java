@@ -72,7 +72,12 @@ public final class AdminRequests {
 
   /** The same for a read that a node answers soon. After {@code --timeout}, the next node is tried. */
   public Endpoints.Answer readFromNewer(String target) throws IOException {
-    return endpoints.open().sendToNewer(Request.get(target));
+    return askNewer(Request.get(target));
+  }
+
+  /** The same for any request that is safe to repeat. */
+  public Endpoints.Answer askNewer(Request request) throws IOException {
+    return endpoints.open().sendToNewer(request);
   }
 
   /** Sends a request whose refusal may be no failure. */

@@ -1,8 +1,10 @@
 package io.flotilla.cli.local;
 
+import static io.flotilla.cli.common.StopObstacles.idOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.flotilla.cli.common.Tables;
+import io.flotilla.cli.common.StopObstacles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +14,10 @@ import java.util.Optional;
  *
  * @param nodes those of {@code /v1/cluster}
  */
-record HealthStatus(JsonNode nodes, CheckStatus checks) {
+record HealthStatus(JsonNode nodes, StopObstacles obstacles, CheckStatus checks) {
   static HealthStatus of(Optional<JsonNode> cluster) {
-    return new HealthStatus(cluster.orElse(MissingNode.getInstance()).path("nodes"), CheckStatus.of(cluster));
+    JsonNode found = cluster.orElse(MissingNode.getInstance());
+    return new HealthStatus(found.path("nodes"), new StopObstacles(found), CheckStatus.of(cluster));
   }
 
   /** Missing if the cluster has not reported the node, or runs an older version. */
@@ -42,21 +45,14 @@ record HealthStatus(JsonNode nodes, CheckStatus checks) {
     }
     lines.addAll(checks.lines());
     List<JsonNode> needed = nodes.valueStream().filter(node -> !node.path("neededBy").isEmpty()).toList();
-    needed.forEach(node -> lines.add("%s is needed for the majority of %s.".formatted(idOf(node), Tables.list(node.path("neededBy")))));
-    List<String> running = needed.stream().filter(HealthStatus::isUp).map(HealthStatus::idOf).toList();
-    if (needed.isEmpty() && !checks.hasDifference()) { // A replica that differs may have the only copy of some writes.
+    needed.forEach(node -> lines.add(StopObstacles.describeNeed(node)));
+    List<String> mustRun = nodes.valueStream().filter(node -> StopObstacles.isUp(node) && !obstacles.of(node).isEmpty())
+        .map(StopObstacles::idOf).toList();
+    if (!mustRun.isEmpty() && (hasSickNode() || needed.isEmpty())) {
+      lines.add("Do not stop %s.".formatted(String.join(" or ", mustRun)));
+    } else if (needed.isEmpty() && !checks.hasDifference()) { // A replica that differs may have the only copy of some writes.
       lines.add(hasSickNode() ? "Each group keeps its majority if one node stops, but writes may be refused." : "You can lose any one node.");
-    } else if (hasSickNode() && !running.isEmpty()) {
-      lines.add("Do not stop %s.".formatted(String.join(" or ", running)));
     }
     return lines;
-  }
-
-  private static boolean isUp(JsonNode node) {
-    return node.path("state").asText().equals("up");
-  }
-
-  private static String idOf(JsonNode node) {
-    return node.path("id").asText();
   }
 }

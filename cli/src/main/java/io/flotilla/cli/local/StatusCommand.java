@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
-    footer = {"", "Exit status: 0 all nodes are running, 1 some are down, silent, stalled or full, or a replica differs or is quarantined, 2 wrong usage."})
+    footer = {"", "Exit status: 0 all nodes are running, 1 some are down, silent, stopping, stalled or full, or a replica differs or is quarantined, 2 wrong usage."})
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
   private static final Endpoints.Request BACKUP = Endpoints.Request.get("/v1/backup/state");

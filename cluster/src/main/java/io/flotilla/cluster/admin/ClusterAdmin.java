@@ -53,12 +53,14 @@ public interface ClusterAdmin {
    *
    * @param state {@code up} or {@code unreachable}, according to the failure detector of this node
    * @param shards the number of shards in the groups of its replicas
-   * @param neededBy the groups that have no majority without it now
+   * @param neededBy the groups whose writes need it now: for a majority, for room, or for the copies of a chunk
    * @param zone empty if it has none
    * @param conditions empty if it is healthy, or cannot be asked
    */
   record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy,
       String zone, List<ConditionView> conditions) {
+    static final String UP = "up";
+
 
     public boolean isWitness() {
       return PeerId.isWitness(id);
@@ -69,6 +71,10 @@ public interface ClusterAdmin {
   record ConditionView(String kind, String text, Optional<String> group) {
     static ConditionView of(NodeCondition condition) {
       return new ConditionView(condition.kind().label(), condition.text(), condition.groupId());
+    }
+
+    boolean is(NodeCondition.Kind other) {
+      return kind.equals(other.label());
     }
   }
 
@@ -136,12 +142,12 @@ public interface ClusterAdmin {
     }
 
     /**
-     * Stalls replace the other reasons, which are mostly their symptoms. A full node stays ready. Otherwise it could not
+     * Stalls and a stop replace the other reasons, which are mostly their symptoms. A full node stays ready. Otherwise it could not
      * be restarted with a larger disk or heap, because a rolling restart waits for the other nodes.
      */
     Readiness withConditions(List<NodeCondition> conditions) {
-      List<String> stalls = conditions.stream().filter(NodeCondition::isStall).map(NodeCondition::text).toList();
-      return stalls.isEmpty() ? this : new Readiness(stalls, groupsWithoutLeader, false, groupsToRepair, isRemoved);
+      List<String> causes = conditions.stream().filter(found -> found.isStall() || found.isStopping()).map(NodeCondition::text).toList();
+      return causes.isEmpty() ? this : new Readiness(causes, groupsWithoutLeader, false, groupsToRepair, isRemoved);
     }
 
     /** Adds the reasons of the services. They count only once the replicas are ready, because they mostly wait for those. */

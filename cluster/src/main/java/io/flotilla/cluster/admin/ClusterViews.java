@@ -10,12 +10,15 @@ import io.flotilla.cluster.admin.ClusterAdmin.ConditionView;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.flotilla.cluster.admin.WriteNeeds.PolledGroup;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.placement.Tolerance;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeEntry;
@@ -31,6 +34,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,17 +56,19 @@ final class ClusterViews {
   private final ActorRef<GroupManager.Command> manager;
   private final Reachability reachability;
   private final ClusterHealth health;
+  private final ChunkMeter chunks;
   /** Whether the cluster is known to have left level 1. A level never falls. */
   private volatile boolean isRaised;
 
   ClusterViews(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager, Reachability reachability,
-      ClusterHealth health) {
+      ClusterHealth health, ChunkMeter chunks) {
     this.questions = questions;
     this.meta = new RegistryClient(groups);
     this.levels = new LevelClient(groups);
     this.manager = manager;
     this.reachability = reachability;
     this.health = health;
+    this.chunks = chunks;
   }
 
   /** The reply of one replica. */
@@ -74,11 +80,20 @@ final class ClusterViews {
   }
 
   CompletionStage<List<NodeView>> nodes() {
-    return latest().thenCompose(registry -> {
-      CompletionStage<List<Tolerance>> tolerances = tolerances(registry);
-      return Asks.gather(registry.currentNodes().stream().map(node ->
-          tolerances.thenCombine(conditionsOf(node), (known, answer) -> nodeView(registry, node, known, answer))));
+    return latest().thenCompose(this::writeNeeds).thenApply(needs -> {
+      Map<String, List<String>> neededBy = needs.groupsByNode();
+      return needs.registry().currentNodes().stream()
+          .map(node -> nodeView(needs.registry(), node, neededBy.get(node.id()), needs.answers().get(node.id()))).toList();
     });
+  }
+
+  private CompletionStage<WriteNeeds> writeNeeds(Registry registry) {
+    CompletionStage<List<PolledGroup>> groups =
+        Asks.gather(registry.groups().values().stream().map(group -> poll(group).thenApply(replies -> polled(group, replies))));
+    CompletionStage<ChunkSurvey> survey = chunks.measure(registry);
+    List<String> nodes = registry.currentNodes().stream().map(NodeEntry::id).toList();
+    return Asks.gatherById(nodes, node -> conditionsOf(registry.nodes().get(node))).thenCompose(answers ->
+        groups.thenCombine(survey, (polled, measured) -> new WriteNeeds(registry, polled, answers, measured)));
   }
 
   private CompletionStage<NodeAnswer<List<NodeCondition>>> conditionsOf(NodeEntry node) {
@@ -147,10 +162,6 @@ final class ClusterViews {
     return Asks.ask(questions.system(), manager, GroupManager.GetHosted::new, STATUS_LIMIT);
   }
 
-  private CompletionStage<List<Tolerance>> tolerances(Registry registry) {
-    return Asks.gather(registry.groups().values().stream().map(group -> poll(group).thenApply(replies -> toleranceOf(group, replies))));
-  }
-
   /** The replicas that reply. Only a group with a witness has a failover, and its cluster is never at level 1. */
   private CompletionStage<List<Reported>> poll(GroupEntry group) {
     Set<String> nodes = group.replicas().keySet();
@@ -181,24 +192,25 @@ final class ClusterViews {
         List.copyOf(members.learners()), replicas, group.pinned());
   }
 
-  private NodeView nodeView(Registry registry, NodeEntry node, List<Tolerance> tolerances, NodeAnswer<List<NodeCondition>> answer) {
+  private NodeView nodeView(Registry registry, NodeEntry node, List<String> neededBy, NodeAnswer<List<NodeCondition>> answer) {
     List<String> groups = registry.groupsOn(node.id());
-    return new NodeView(node.id(), addressOf(node), node.http(), answer.isSilent() ? "unreachable" : "up", groups,
-        groups.stream().mapToInt(registry.shards()::countOf).sum(),
-        tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList(), node.zone(),
+    return new NodeView(node.id(), addressOf(node), node.http(), answer.isSilent() ? "unreachable" : NodeView.UP, groups,
+        groups.stream().mapToInt(registry.shards()::countOf).sum(), List.copyOf(neededBy), node.zone(),
         answer.orElse(List.of()).stream().map(ConditionView::of).toList());
   }
 
   /** Only the leader knows whether the membership is joint. */
-  private static Tolerance toleranceOf(GroupEntry group, List<Reported> replies) {
+  private static PolledGroup polled(GroupEntry group, List<Reported> replies) {
     List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
     Function<Stream<PeerId>, Set<String>> nodes = peers -> peers.map(PeerId::node).collect(Collectors.toSet());
     List<Set<String>> halves = leader(statuses).map(ReplicaStatus::membership)
         .map(members -> List.of(nodes.apply(members.voters().stream()), nodes.apply(members.outgoing().stream())))
         .orElse(List.of(group.inForce().voters()));
-    Set<String> upToDate = nodes.apply(statuses.stream()
-        .filter(status -> status.hasCaughtUp() && status.membership().isVoter(status.self())).map(ReplicaStatus::self));
+    List<ReplicaStatus> voters = statuses.stream().filter(status -> status.membership().isVoter(status.self())).toList();
+    Set<String> upToDate = nodes.apply(voters.stream().filter(ReplicaStatus::hasCaughtUp).map(ReplicaStatus::self));
+    Set<String> running = nodes.apply(voters.stream().filter(ReplicaStatus::isRunning).map(ReplicaStatus::self));
     boolean failoverWaits = replies.stream().anyMatch(reply -> reply.failover().equals(Optional.of(Failover.WAITING)));
-    return new Tolerance(group.id(), halves, upToDate, leader(statuses).filter(_ -> failoverWaits).map(status -> status.self().node()));
+    Optional<String> leader = leader(statuses).map(status -> status.self().node());
+    return new PolledGroup(new Tolerance(group.id(), halves, upToDate, failoverWaits ? leader : Optional.empty()), running, leader);
   }
 }

@@ -12,6 +12,7 @@ import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -42,9 +43,10 @@ public record RegistryAdmin(NodeQuestions questions, LevelClient levels, Registr
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
 
   public static RegistryAdmin of(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager,
-      Reachability reachability, RaftClock clock, Function<String, Optional<String>> lastFailures, ClusterHealth health) {
+      Reachability reachability, RaftClock clock, Function<String, Optional<String>> lastFailures, ClusterHealth health,
+      ChunkMeter chunks) {
     return new RegistryAdmin(questions, new LevelClient(groups), new RegistryChanges(groups, clock), clock, health,
-        new ClusterViews(questions, groups, manager, reachability, health), new ReadinessCheck(questions, manager, lastFailures, health));
+        new ClusterViews(questions, groups, manager, reachability, health, chunks), new ReadinessCheck(questions, manager, lastFailures, health));
   }
 
   @Override

@@ -9,6 +9,8 @@ public sealed interface HealthProtocol {
   /** The name of the answering actor under the user guardian. */
   String NAME = "health";
   int LEVEL = 5;
+  /** Below this level, a stopping node does not answer. So nodes of every release take it for down. */
+  int LEVEL_OF_STOPPING = 7;
 
   @Since(LEVEL)
   record GetConditions(ActorRef<Conditions> replyTo) implements HealthProtocol {}

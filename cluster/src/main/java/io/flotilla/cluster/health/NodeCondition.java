@@ -14,7 +14,9 @@ import java.util.Optional;
 @Since(HealthProtocol.LEVEL)
 public record NodeCondition(Kind kind, String part, Optional<String> groupId, String detail) {
   public enum Kind {
-    STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE, FULL_DISK, FULL_STORE, QUARANTINED_REPLICA;
+    STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE, FULL_DISK, FULL_STORE, QUARANTINED_REPLICA,
+    /** Nodes below {@link HealthProtocol#LEVEL_OF_STOPPING} cannot decode it. */
+    STOPPING;
 
     /** The name in JSON and in metrics. */
     public String label() {
@@ -39,7 +41,12 @@ public record NodeCondition(Kind kind, String part, Optional<String> groupId, St
   }
 
   public boolean isStall() {
-    return !isFull() && !isQuarantine();
+    return !isFull() && !isQuarantine() && !isStopping();
+  }
+
+  /** The node still works, but will soon be gone. */
+  public boolean isStopping() {
+    return kind == Kind.STOPPING;
   }
 
   /** The node still forwards requests to the group's other replicas. */
@@ -67,6 +74,7 @@ public record NodeCondition(Kind kind, String part, Optional<String> groupId, St
       case STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE -> " is stalled";
       case FULL_DISK, FULL_STORE -> " is full";
       case QUARANTINED_REPLICA -> " is quarantined: " + detail;
+      case STOPPING -> " is stopping";
     };
   }
 
@@ -76,6 +84,7 @@ public record NodeCondition(Kind kind, String part, Optional<String> groupId, St
       case STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE -> " works again";
       case FULL_DISK, FULL_STORE -> " has room again";
       case QUARANTINED_REPLICA -> " has been removed from quarantine, and a copy is kept";
+      case STOPPING -> " keeps running";
     };
   }
 

@@ -62,7 +62,7 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
-    this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas));
+    this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas), platform.time().clock());
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
     this.requests = new RequestMonitor(RequestMonitor.thresholdOf(system().settings().config()), clock()::nanos);
     this.throttles = new Throttles(system().settings().config(), clock(), time()::after);

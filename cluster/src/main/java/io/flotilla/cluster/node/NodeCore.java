@@ -180,7 +180,7 @@ public final class NodeCore {
     add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
     ClusterAdmin admin = RegistryAdmin.of(NodeHealth.questionsOf(node), node.groups(),
-        manager, reachability, node.clock(), services::lastFailureOf, node.health());
+        manager, reachability, node.clock(), services::lastFailureOf, node.health(), services.meterOfFiles().orElse(ChunkMeter.NO_CHUNKS));
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
     return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);

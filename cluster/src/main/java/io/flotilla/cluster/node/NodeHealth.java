@@ -11,6 +11,7 @@ import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.HealthProtocol.Conditions;
 import io.flotilla.cluster.health.HealthProtocol.GetConditions;
 import io.flotilla.cluster.health.NodeCondition;
+import io.flotilla.cluster.health.StopNotice;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
 import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
@@ -23,6 +24,7 @@ import io.flotilla.raft.Health;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RoleReason;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.actor.WatchedPart;
@@ -44,14 +46,16 @@ public final class NodeHealth implements ClusterHealth {
   private final Watchdog watchdog;
   private final NodeBudget budget;
   private final QuarantineMarks marks;
+  private final StopNotice stopNotice;
   private volatile Reachability others = _ -> false;
   private volatile Optional<Long> steppedAsideNanos = Optional.empty();
 
-  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget, QuarantineMarks marks) {
+  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget, QuarantineMarks marks, RaftClock clock) {
     this.node = node;
     this.watchdog = watchdog;
     this.budget = budget;
     this.marks = marks;
+    this.stopNotice = new StopNotice(clock);
   }
 
   public static NodeHealth of(NodeContext node) {
@@ -96,7 +100,10 @@ public final class NodeHealth implements ClusterHealth {
   void startExchange(Reachability reachability) {
     others = reachability;
     node.spawn(Behaviors.<GetConditions>receiveMessage(question -> {
-      question.replyTo().tell(new Conditions(conditions()));
+      List<NodeCondition> own = conditions();
+      if (node.folderLevel() >= HealthProtocol.LEVEL_OF_STOPPING || own.stream().noneMatch(NodeCondition::isStopping)) {
+        question.replyTo().tell(new Conditions(own));
+      }
       return Behaviors.same();
     }), HealthProtocol.NAME);
   }
@@ -112,7 +119,14 @@ public final class NodeHealth implements ClusterHealth {
     if (budget.isNearlyFull()) {
       found.add(new NodeCondition(NodeCondition.Kind.FULL_STORE, "the store"));
     }
+    if (stopNotice.isStopping()) {
+      found.add(new NodeCondition(NodeCondition.Kind.STOPPING, "the node"));
+    }
     return List.copyOf(found);
+  }
+
+  public StopNotice stopNotice() {
+    return stopNotice;
   }
 
   /** Why the node should be restarted. All probes of liveness fail with it. */

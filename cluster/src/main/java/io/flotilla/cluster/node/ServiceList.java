@@ -100,8 +100,13 @@ final class ServiceList {
     return services.stream().flatMap(service -> service.shardMeter().stream()).findFirst().orElse(NO_SHARDS);
   }
 
+  /** Unlike {@link #chunkMeter}, it leaves out what else a drain waits for. */
+  Optional<ChunkMeter> meterOfFiles() {
+    return services.stream().flatMap(service -> service.chunkMeter().stream()).findFirst();
+  }
+
   Optional<ChunkMeter> chunkMeter() {
-    Optional<ChunkMeter> meter = services.stream().flatMap(service -> service.chunkMeter().stream()).findFirst();
+    Optional<ChunkMeter> meter = meterOfFiles();
     for (DrainCheck check : services.stream().flatMap(service -> service.drainCheck().stream()).toList()) {
       meter = Optional.of(check.addTo(meter.orElse(ChunkMeter.NO_CHUNKS)));
     }

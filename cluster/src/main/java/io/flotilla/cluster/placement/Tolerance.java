@@ -21,6 +21,11 @@ public record Tolerance(String group, List<Set<String>> halves, Set<String> upTo
     return new Tolerance(group.id(), List.of(voters), upToDate, Optional.empty());
   }
 
+  /** The same group once these nodes are gone. */
+  public Tolerance without(Set<String> nodes) {
+    return new Tolerance(group, halves, upToDate.stream().filter(node -> !nodes.contains(node)).collect(Collectors.toSet()), irreplaceable);
+  }
+
   /** Whether the node is a voter, and the group has no leader or no majority of up-to-date voters without it. */
   public boolean needs(String node) {
     return irreplaceable.equals(Optional.of(node)) || halves.stream().anyMatch(half -> half.contains(node)

@@ -15,6 +15,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
@@ -99,7 +100,7 @@ class RegistryAdminTest {
         ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
     NodeQuestions questions = new NodeQuestions(asking.system(), meta.contact("n1"), meta.directory, meta.actors, () -> 2);
     return RegistryAdmin.of(questions, leveled, manager, _ -> isReachable, RaftClock.system(),
-        _ -> Optional.empty(), new ScriptedHealth());
+        _ -> Optional.empty(), new ScriptedHealth(), ChunkMeter.NO_CHUNKS);
   }
 
   private final class ScriptedHealth implements ClusterHealth {

@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
+import io.flotilla.cluster.admin.StopCheck;
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.AdminAnswers;
@@ -17,6 +18,7 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -27,7 +29,7 @@ import java.util.function.Supplier;
 public final class ClusterRoutes {
   // The responses. See Json.write.
 
-  private record Cluster(List<NodeView> nodes, List<GroupView> groups, Optional<String> id) {}
+  private record Cluster(List<NodeView> nodes, List<GroupView> groups, Map<String, List<String>> obstaclesToStop, Optional<String> id) {}
 
   private record Groups(List<GroupView> groups) {}
 
@@ -63,8 +65,8 @@ public final class ClusterRoutes {
 
   private CompletionStage<Response> cluster(Call call) {
     call.query();
-    return admin.nodes().thenCombine(admin.groups(),
-        (nodes, groups) -> Answers.json(new Cluster(nodes, groups, identity.get().clusterId().map(ClusterId::toString))));
+    return admin.nodes().thenCombine(admin.groups(), (nodes, groups) -> Answers.json(
+        new Cluster(nodes, groups, new StopCheck(nodes).obstaclesByNode(), identity.get().clusterId().map(ClusterId::toString))));
   }
 
   private CompletionStage<Response> groups(Call call) {

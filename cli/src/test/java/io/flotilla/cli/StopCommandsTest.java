@@ -1,0 +1,87 @@
+package io.flotilla.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The questions of a rollout, with a fake node. */
+class StopCommandsTest {
+  private final CapturedCommandLine flotilla = new CapturedCommandLine();
+  @AutoClose
+  private final ScriptedNode node = new ScriptedNode();
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      up          | ``   | up          | 'g1' | ``
+      up          | 'g1' | up          | 'g1' | n1 is needed for writes to g1.
+      up          | ``   | unreachable | 'g2' | n1 must not stop while n2 is down.
+      up          | ``   | unreachable | ``   | ``
+      unreachable | ``   | unreachable | 'g2' | ``
+      """)
+  void anOlderNodeMayStopUnlessItIsNeededOrAnotherIsDown(String ownState, String neededBy, String otherState, String otherGroups, String obstacle) {
+    String cluster = "200 {'nodes':[{'id':'n1','state':'%s','groups':['g1'],'neededBy':[%s]},{'id':'n2','state':'%s','groups':[%s]}]}"
+        .formatted(ownState, neededBy, otherState, otherGroups);
+
+    assertThat(node.run(flotilla, "nodes ok-to-stop n1", cluster)).isEqualTo(obstacle.isEmpty() ? 0 : 3);
+    assertThat(flotilla.err().strip()).isEqualTo(obstacle);
+  }
+
+  @Test
+  void aMisspelledNodeGetsNoPermission() {
+    assertThat(node.run(flotilla, "nodes ok-to-stop N1", "200 {'nodes':[{'id':'n1'},{'id':'n2'}]}")).isOne();
+    assertThat(flotilla.err()).contains("'N1'", "[n1, n2]");
+  }
+
+  @Test
+  void aFullDiskCountsAlthoughAnOlderNodeLeavesItOut() {
+    String cluster = """
+        200 {'nodes':[{'id':'n1','state':'up','groups':['g1']},{'id':'n2','state':'up','groups':['g1']},
+          {'id':'n3','state':'up','groups':['g1'],'conditions':[{'kind':'full_disk','text':'the disk is full'}]}]}""";
+
+    assertThat(node.run(flotilla, "nodes ok-to-stop n2", cluster)).isEqualTo(3);
+    assertThat(node.run(flotilla, "nodes ok-to-stop n3", cluster)).isZero();
+    assertThat(flotilla.err().lines()).containsExactly("n2 must not stop while n3 reports that the disk is full.");
+  }
+
+  @Test
+  void statusAndTheGuardShowTheVerdictOfTheNode() {
+    String cluster = """
+        200 {'nodes':[{'id':'n1','state':'up','neededBy':[]},{'id':'n2','state':'up','neededBy':[]}],'groups':[{'id':'g1'}],
+          'obstaclesToStop':{'n1':['why'],'n2':[]}}""";
+
+    assertThat(node.run(flotilla, "nodes ok-to-stop n1", cluster)).isEqualTo(3);
+    assertThat(node.run(flotilla, "nodes ok-to-stop n2", cluster)).isZero();
+    assertThat(node.run(flotilla, "status", cluster, ScriptedNode.refusal(404))).isZero();
+    assertThat(flotilla.err().lines()).containsExactly("why");
+    assertThat(flotilla.out()).contains("Do not stop n1.").doesNotContain("You can lose");
+  }
+
+  @Test
+  void aStopIsPreparedUntilTheAnswerIsYes() {
+    assertThat(node.run(flotilla, "nodes prepare-stop n1", "200 {'okToStop':false,'reasons':['why']}", "200 {'okToStop':true}")).isZero();
+
+    assertThat(node.requests).containsExactly("POST /v1/nodes/n1/prepare-stop", "POST /v1/nodes/n1/prepare-stop");
+    assertThat(flotilla.err().lines()).containsExactly("why");
+    assertThat(flotilla.out().lines()).containsExactly("n1 may stop.");
+  }
+
+  @Test
+  void anOlderNodeCannotPrepareItsStop() {
+    assertThat(node.run(flotilla, "nodes prepare-stop n1", ScriptedNode.refusal(404))).isOne();
+    assertThat(flotilla.err()).contains("run an older version");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      503 {'outcome':'not-applied','removed':true}  | 0
+      503 {'outcome':'not-applied','removed':false} | 3
+      200 {'status':'ready'}                        | 3
+      404 {'outcome':'not-applied'}                 | 1
+      """)
+  void onlyARemovedNodeCountsAsRemoved(String answer, int status) {
+    assertThat(node.run(flotilla, "nodes is-removed", answer)).isEqualTo(status);
+  }
+}
