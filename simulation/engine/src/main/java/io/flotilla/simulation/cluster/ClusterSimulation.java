@@ -12,6 +12,7 @@ import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.check.CheckService;
 import io.flotilla.cluster.check.ConsistencyChecks;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.health.StopNotice;
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.metering.QuotaClient;
@@ -414,6 +415,11 @@ public final class ClusterSimulation {
   /** The administration interface of this node. */
   public ClusterAdmin admin(String node) {
     return started.get(node).running().admin();
+  }
+
+  /** Whether the node is stopping. A scenario begins the stop here, and later crashes the node. */
+  public StopNotice stopNotice(String node) {
+    return NodeHealth.of(contextOf(node)).stopNotice();
   }
 
   /** Repeats an operator's request until it succeeds. It must succeed within the bound. */

@@ -17,6 +17,7 @@ import io.flotilla.simulation.scenario.cluster.PlacementScenarios;
 import io.flotilla.simulation.scenario.cluster.QuotaScenarios;
 import io.flotilla.simulation.scenario.cluster.RecoveryScenarios;
 import io.flotilla.simulation.scenario.cluster.RestScenarios;
+import io.flotilla.simulation.scenario.cluster.RolloutScenarios;
 import io.flotilla.simulation.scenario.cluster.ShardScenarios;
 import io.flotilla.simulation.scenario.cluster.UpgradeScenarios;
 import io.flotilla.simulation.scenario.cluster.WitnessFailures;
@@ -86,7 +87,7 @@ public final class Scenarios {
       ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(), StallScenarios.all(), SlowSyncScenarios.all(),
       RaftLessons.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
-      IdentityScenarios.all(), CopyScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
+      IdentityScenarios.all(), CopyScenarios.all(), UpgradeScenarios.all(), RolloutScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
