@@ -15,6 +15,8 @@ if [ -n "${IS_NEW:-}" ]; then
   [ ! -d /etc/flotilla-clients ] || [ -s /etc/flotilla-clients/ca.crt ] || refuse "tls.clientCaSecret: must exist, and have the key ca.crt"
   [ ! -d /etc/flotilla-sasl ] || [ -s /etc/flotilla-sasl/users ] || refuse "zookeeper.saslSecret: must exist, and have the key users"
   [ "$USES_ZONES" = false ] || [ -n "$ZONE" ] || refuse "zones: Kubernetes does not give pods the label topology.kubernetes.io/zone"
+  # With an older image, the pods would stop without waiting for their turn.
+  flotilla nodes --help | grep -w prepare-stop >/dev/null || refuse "image: must be Flotilla 1.5.0 or later"
   flotilla node --check --insecure --id check -Dflotilla.cluster.initial-nodes=check=127.0.0.1:7355 "$@" || refuse "settings: see the line above"
 fi
 
@@ -22,12 +24,13 @@ fi
 for ((number = 0; ; number++)); do
   pod="$NAME-$number"
   ((number < CURRENT_REPLICAS)) || getent hosts "$pod.$DOMAIN" >/dev/null || break
-  status=0
-  answer="$(flotilla nodes ready --endpoint "https://$pod.$DOMAIN:8080" --cacert /etc/flotilla/ca.crt 2>&1)" || status=$?
+  node=(--endpoint "https://$pod.$DOMAIN:8080" --cacert /etc/flotilla/ca.crt)
   if ((number >= REPLICAS)); then
-    [[ $answer == *" is removed: "* ]] ||
+    flotilla nodes is-removed "${node[@]}" ||
       refuse "replicas: first run 'flotilla nodes drain $pod' and 'flotilla nodes remove $pod'. If it is no member, add --no-hooks."
-  elif [ "$status" = 3 ] && [ -n "${IS_NEW:-}" ]; then
-    refuse "$answer. If this upgrade is the repair, repeat it with --no-hooks, and then run update-pods."
+  elif [ -n "${IS_NEW:-}" ]; then
+    # Only the status 3 is a no. A node that cannot be asked does not hold up its repair.
+    flotilla nodes ready "${node[@]}" || [ $? != 3 ] ||
+      refuse "If this upgrade is the repair, repeat it with --no-hooks, and then run update-pods."
   fi
 done

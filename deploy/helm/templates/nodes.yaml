@@ -1,6 +1,9 @@
 {{- $name := include "flotilla.name" . }}
 {{- $domain := include "flotilla.domain" . }}
 {{- $initialNodes := include "flotilla.initialNodes" . }}
+{{- if eq (toString .Values.enabled) "false" }}
+{{- fail "enabled = false: has an effect only if the parent chart lists this one with condition: flotilla.enabled" }}
+{{- end }}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,27}$" $name) }}
 {{- fail (printf "the release's name gives the nodes the name %s, which must be a letter and at most 27 letters, digits and hyphens" $name) }}
 {{- end }}
@@ -134,17 +137,15 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # The Service keeps routing to a terminating pod for a few seconds. Then the pod waits while the answer is no, because a
-                # rolling update stops a pod even while another one is down. After an uninstallation, its name no longer resolves.
-                # Pods that have waited would all get a yes at once, so each asks again after a time of its own.
+                # The Service keeps routing to a terminating pod for a few seconds. Then the pod waits for its turn, because a rolling
+                # update stops a pod even while another one is down. After an uninstallation, its name no longer resolves, which ends the wait.
                 command:
                   - bash
                   - -c
                   - |
                     sleep 10
                     {{- if ge (min .Values.replicas (dig "flotilla.cluster.replication-factor" 3 .Values.settings)) 3 }}
-                    ask() { flotilla nodes ok-to-stop "$POD" --cacert /etc/flotilla/ca.crt --data data "$@" >/proc/1/fd/2 2>&1; }
-                    ask || while ask --wait 20 && sleep $((15 + 15 * ${POD##*-})) && ask --wait 20; [ $? = 3 ]; do :; done
+                    flotilla nodes prepare-stop "$POD" --cacert /etc/flotilla/ca.crt --data data >/proc/1/fd/2 2>&1
                     {{- end }}
           {{- $secrets := dict "flotilla" (include "flotilla.tlsSecret" .) "flotilla-clients" .Values.tls.clientCaSecret }}
           {{- $_ := set $secrets "flotilla-sasl" .Values.zookeeper.saslSecret }}

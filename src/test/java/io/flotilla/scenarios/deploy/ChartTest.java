@@ -12,11 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Renders the chart with the real Helm, without a cluster. */
+/** Renders the chart with the real Helm, without starting a node. */
 @Tag("slow")
 @Tag("deploy")
 class ChartTest {
   private static final String RENDER = "helm template -n shop --kube-version 1.34 --set image=flotilla:1 ";
+  private static final String BOOTSTRAP = "FLOTILLA_CLUSTER_BOOTSTRAP: \"on\"";
 
   @AutoClose
   private static Sandbox sandbox;
@@ -38,6 +39,7 @@ class ChartTest {
       a                    | zookeeper.enabled=true | zookeeper.saslSecret
       a                    | backup.schedule=daily  | schedule
       a                    | settings.retention=1h  | retention
+      a                    | enabled=false          | condition: flotilla.enabled
       a-name-with-20-signs | replicas=3             | a-name-with-20-signs-flotilla
       """)
   void aWrongValueIsNamed(String release, String value, String text) throws Exception {
@@ -66,7 +68,26 @@ class ChartTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"replicas=3 | true", "replicas=1,initialNodes=1 | false", "settings.flotilla\\.cluster\\.replication-factor=2 | false"})
   void aPodWaitsOnlyIfItsGroupsCanSpareIt(String values, boolean waits) throws Exception {
-    assertThat(sandbox.run(RENDER + "a deploy/helm --set '%s'".formatted(values)).contains("ok-to-stop")).isEqualTo(waits);
+    assertThat(sandbox.run(RENDER + "a deploy/helm --set '%s'".formatted(values)).contains("flotilla nodes prepare-stop")).isEqualTo(waits);
+  }
+
+  /** The API server answers the chart's lookups. No pod is started. */
+  @Test
+  void anUpgradeThatAddsTheChartBootstrapsUnlessAClusterHasLeftATrace() throws Exception {
+    sandbox.run("\"$SCRIPTS/kubernetes.sh\"\n\"$SCRIPTS/parent-chart.sh\"\nhelm install a parent");
+    String values = " --set flotilla.enabled=true,flotilla.image=flotilla:1";
+    String upgrade = "helm upgrade a parent --dry-run=server" + values;
+
+    assertThat(sandbox.run(upgrade)).contains(BOOTSTRAP, "\"pre-install,pre-upgrade\", helm.sh/hook-weight", "a-flotilla-await-ready");
+    assertThat(sandbox.run("helm template a parent --kube-version 1.34 --is-upgrade" + values)).as("without lookups")
+        .contains("StatefulSet").doesNotContain(BOOTSTRAP);
+    assertThat(sandbox.run("kubectl create configmap a-flotilla\n" + upgrade + " --take-ownership")).as("with its configuration")
+        .doesNotContain(BOOTSTRAP);
+    assertThat(sandbox.run("""
+        kubectl delete configmap a-flotilla
+        echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-a-flotilla-2"},
+          "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}' | kubectl create -f -
+        """ + upgrade)).as("with one of its claims").doesNotContain(BOOTSTRAP);
   }
 
   @Test

@@ -82,8 +82,7 @@ class HelmTest {
         kubectl -n shop wait --for=condition=Ready=false pod/flotilla-0 --timeout=5m
         podman tag %s registry.example.com/flotilla:next
         """.formatted(IMAGE) + UPGRADE + "--set image=registry.example.com/flotilla:next");
-    Await.until("the pod has asked for the second time",
-        () -> sandbox.log("shop_flotilla-2").lines().filter(line -> line.startsWith("flotilla-2 is needed for the majority")).count() > 1);
+    Await.until("the pod waits", () -> sandbox.log("shop_flotilla-2").contains("flotilla-2 is needed for writes"));
     assertThat(stops()).isEmpty();
 
     sandbox.run("rm /run/broken/shop_flotilla-0" + ROLLOUT);
@@ -124,12 +123,15 @@ class HelmTest {
     sandbox.run("eventually fl nodes repair flotilla-1" + ROLLOUT + "fl nodes ok-to-stop flotilla-0 --wait 600");
   }
 
-  /** The repository is in a second release of the first namespace. */
+  /** The repository is in a second release of the first namespace. An upgrade adds the chart to it, as a dependency. */
   private void restoreInAnotherNamespace(Load load) throws IOException, InterruptedException {
     sandbox.run("""
         $new -subj /CN=vault -keyout vault.key -out vault.crt $signed -addext 'subjectAltName=DNS:*.vault-flotilla.shop.svc,DNS:localhost'
         kubectl -n shop create secret generic vault-flotilla-tls --from-file=tls.crt=vault.crt --from-file=tls.key=vault.key --from-file=ca.crt=ca.pem
-        helm install vault deploy/helm -n shop --set image=%s,replicas=1,initialNodes=1,s3.enabled=true
+        "$SCRIPTS/parent-chart.sh"
+        helm install vault parent -n shop
+        helm upgrade vault parent -n shop --set flotilla.enabled=true,flotilla.image=%s,flotilla.replicas=1,flotilla.initialNodes=1,flotilla.s3.enabled=true
+        test -z "$(kubectl -n shop get configmap vault-flotilla-bootstrap --ignore-not-found)"
         vault() { kubectl -n shop exec vault-flotilla-0 -- flotilla "$@" --cacert /etc/flotilla/ca.crt --data data; }
         vault access add shop --write s3://backups/
         vault access token shop --s3 | sed -n 's/^aws_\\([a-z_]*\\) *= */AWS_\\U\\1=/p' > backup.env
