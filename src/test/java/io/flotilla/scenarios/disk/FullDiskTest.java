@@ -50,6 +50,8 @@ class FullDiskTest {
   private static final int MIB = 1 << 20;
   /** About the free space below which the node refuses data. */
   private static final int ENOUGH_BYTES = 42 * MIB;
+  /** Half of the reserve. A full node needs this much more before it accepts data again. */
+  private static final int MARGIN_BYTES = 15 * MIB;
   private static final Values LARGE = new Values(64, 500_000);
   private static final ByteSequence PREFIX = ByteSequence.from(Numbered.PREFIX, UTF_8);
   private static final String DISKS_FULL = "are full";
@@ -260,7 +262,7 @@ class FullDiskTest {
     values.half().delete(delete);
   }
 
-  /** Afterwards the node has no garbage left, so only a deletion can make room. */
+  /** Afterwards the node has no garbage left, and is just too full to clear its alarm. So only a deletion can make room. */
   private static void fill(Values values, Put put, String refusal) throws IOException {
     values.write(put);
     reclaim();
@@ -273,6 +275,7 @@ class FullDiskTest {
       node.send("POST", "/v1/reclaim", ""); // The node then knows its free space, even if a snapshot no longer fits.
       return false;
     });
+    disk.vacate(MARGIN_BYTES);
   }
 
   private static boolean isRefused(Put put, String refusal) throws Exception {

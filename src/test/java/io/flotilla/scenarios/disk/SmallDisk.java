@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -47,6 +48,13 @@ public final class SmallDisk implements AutoCloseable {
       for (long left = bytes; left > 0; left -= BLOCK_BYTES) {
         out.write(new byte[BLOCK_BYTES]);
       }
+    }
+  }
+
+  /** Frees a part of what {@link #occupy} has taken. */
+  void vacate(long bytes) throws IOException {
+    try (FileChannel hog = FileChannel.open(root.resolve("hog"), StandardOpenOption.WRITE)) {
+      hog.truncate(hog.size() - bytes);
     }
   }
 
