@@ -11,8 +11,10 @@ import io.flotilla.client.Family;
 import io.flotilla.client.Flotilla;
 import io.flotilla.client.Lease;
 import io.flotilla.client.Lock;
+import io.flotilla.client.Mutation;
 import io.flotilla.client.NotAppliedException;
 import io.flotilla.client.Operation;
+import io.flotilla.client.RowOperation;
 import io.flotilla.client.Table;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -164,7 +166,7 @@ class FullQuotasTest {
     table.set("row", "f:a", KILOBYTE);
     assertThatItIsRefused(() -> table.set("row", "old:a", ""), "'tables/pages/'");
 
-    table.set("row", "f:a", "");
+    table.mutate("row", Mutation.of(RowOperation.deleteRow(), RowOperation.set("f:summary", "short")));
     awaitFull("tables/pages/", false);
   }
 

@@ -7,7 +7,6 @@ import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.row.StoredColumn;
 import io.flotilla.kv.row.StoredColumn.CellVersion;
 import io.flotilla.kv.row.TableKeys;
-import io.flotilla.kv.row.TableNames;
 import io.flotilla.kv.row.TableRules;
 import io.flotilla.raft.machine.meter.Amount;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * What one branch of a write does to the sizes of its keys, if it is applied. A counter is taken to keep its length, because it has
- * at most 20 bytes. The columns that only the deletion of a row or a family removes are not known.
+ * at most 20 bytes.
  */
 record BranchEffects(List<Effect> effects, boolean hasDeletion) {
   /** {@code after} gets the current value of the key. */
@@ -30,11 +29,13 @@ record BranchEffects(List<Effect> effects, boolean hasDeletion) {
     }
   }
 
-  static List<BranchEffects> allOf(KvRequest.Write write) {
+  /** {@code storedColumns} are some of those that a mutation's row has. */
+  static List<BranchEffects> allOf(KvRequest.Write write, List<String> storedColumns) {
     return switch (write) {
       case KvRequest.KeyWrite single -> List.of(ofKeys(List.of(single)));
       case KvRequest.Batch batch -> List.of(ofKeys(batch.operations()), ofKeys(batch.otherwise().orElse(List.of())));
-      case KvRequest.MutateRow row -> List.of(ofRow(row, row.mutation().steps()), ofRow(row, row.mutation().otherwise().orElse(List.of())));
+      case KvRequest.MutateRow row -> List.of(ofRow(row, row.mutation().steps(), storedColumns),
+          ofRow(row, row.mutation().otherwise().orElse(List.of()), storedColumns));
       case KvRequest.DeleteRange _, KvRequest.DeleteRangeUpTo _, KvRequest.Grant _, KvRequest.KeepAlive _, KvRequest.LeaseWrite _,
           KvRequest.Join _ -> List.of();
     };
@@ -81,9 +82,15 @@ record BranchEffects(List<Effect> effects, boolean hasDeletion) {
 
   // Rows
 
-  private static BranchEffects ofRow(KvRequest.MutateRow row, List<Mutation.RowStep> steps) {
-    List<Effect> effects = steps.stream().flatMap(BranchEffects::columnOf).distinct().map(column -> effectOn(row, column, steps)).toList();
-    return new BranchEffects(effects, steps.stream().anyMatch(Mutation.DeleteCells.class::isInstance));
+  private static BranchEffects ofRow(KvRequest.MutateRow row, List<Mutation.RowStep> steps, List<String> storedColumns) {
+    List<String> cleared = storedColumns.stream().filter(column -> steps.stream().anyMatch(step -> clears(step, column))).toList();
+    List<Effect> effects = Stream.concat(cleared.stream(), steps.stream().flatMap(BranchEffects::columnOf)).distinct()
+        .map(column -> effectOn(row, column, steps)).toList();
+    return new BranchEffects(effects, !cleared.isEmpty() || steps.stream().anyMatch(Mutation.DeleteCells.class::isInstance));
+  }
+
+  private static boolean clears(Mutation.RowStep step, String column) {
+    return step instanceof Mutation.DeleteRow || (step instanceof Mutation.DeleteFamily(var family) && column.startsWith(family + ':'));
   }
 
   private static Stream<String> columnOf(Mutation.RowStep step) {
@@ -109,9 +116,8 @@ record BranchEffects(List<Effect> effects, boolean hasDeletion) {
         yield added(new Mutation.SetCell(column, Optional.empty(), counter), cells, rules);
       }
       case Mutation.DeleteCells delete when delete.column().equals(column) -> cells.without(delete.from(), delete.to());
-      case Mutation.DeleteFamily(var family) when family.equals(TableNames.familyOf(column)) -> StoredColumn.EMPTY;
-      case Mutation.DeleteRow _ -> StoredColumn.EMPTY;
-      case Mutation.SetCell _, Mutation.IncrementCell _, Mutation.DeleteCells _, Mutation.DeleteFamily _ -> cells;
+      case Mutation.DeleteFamily _, Mutation.DeleteRow _ -> clears(step, column) ? StoredColumn.EMPTY : cells;
+      case Mutation.SetCell _, Mutation.IncrementCell _, Mutation.DeleteCells _ -> cells;
     };
   }
 

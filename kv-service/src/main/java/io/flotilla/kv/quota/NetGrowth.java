@@ -6,9 +6,12 @@ import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.quota.QuotaScope;
 import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.quota.BranchEffects.Effect;
+import io.flotilla.kv.row.Mutation;
+import io.flotilla.kv.row.TableKeys;
 import io.flotilla.raft.machine.meter.Amount;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +54,27 @@ public final class NetGrowth {
 
   /** A write passes if none of its branches adds bytes or keys to a full quota. */
   public static CompletionStage<Verdict> judge(KvRequest.Write write, QuotaGuard quotas, KvClient store) {
+    if (!(write instanceof KvRequest.MutateRow row) || !deletesUnnamedColumns(row.mutation())) {
+      return judgeAll(BranchEffects.allOf(write, List.of()), quotas, store);
+    }
+    KvRequest.Scan firstColumns = new KvRequest.Scan(row.firstKey(), Optional.empty(), Optional.empty(), KvLimits.DEFAULT_SCAN_ITEMS,
+        Optional.empty(), KvRequest.Consistency.LINEARIZABLE);
+    return store.execute(firstColumns).thenCompose(reply -> reply instanceof KvReply.Scanned page
+        ? judgeAll(BranchEffects.allOf(write, columnsOf(page)), quotas, store)
+        : completedFuture(new Verdict.Undecided()));
+  }
+
+  private static boolean deletesUnnamedColumns(Mutation mutation) {
+    return mutation.bothBranches().stream().anyMatch(step -> step instanceof Mutation.DeleteRow || step instanceof Mutation.DeleteFamily);
+  }
+
+  private static List<String> columnsOf(KvReply.Scanned page) {
+    return page.items().stream().flatMap(item -> TableKeys.placeOf(item.key().toString()).stream()).map(TableKeys.Place::column).toList();
+  }
+
+  private static CompletionStage<Verdict> judgeAll(List<BranchEffects> branches, QuotaGuard quotas, KvClient store) {
     CompletionStage<Verdict> verdict = completedFuture(PASSES);
-    for (BranchEffects branch : BranchEffects.allOf(write)) {
+    for (BranchEffects branch : branches) {
       verdict = ifPassed(verdict, new NetGrowth(quotas, store, branch)::judgeBranch);
     }
     return verdict;

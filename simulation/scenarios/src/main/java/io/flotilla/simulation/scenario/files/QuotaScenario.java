@@ -33,7 +33,7 @@ final class QuotaScenario {
 
   QuotaScenario(World world) {
     world.quotas().turnOn();
-    story = new FileStory(world, Stage.REPLICATED);
+    story = new FileStory(world, Stage.REPLICATED.withConfig("flotilla.files.upload-lifetime = 1 h"));
     story.checkWith(_ -> { });
     node = story.anyNode();
     quotas = new QuotaCalls(world, story.cluster, node.id());
@@ -91,10 +91,10 @@ final class QuotaScenario {
 
   private void receiptsComeFirst() {
     Body record = newBody();
-    quotas.limitBytes(OTHER, 2 * BYTES);
-    quotas.expectUse(OTHER, BYTES, 1);
+    story.expectDone(node, store -> store.createBucket("logs"));
+    quotas.limitBytes("s3://logs", BYTES);
     story.expectDone(node, append(record, 1));
-    quotas.expectUse(OTHER, 2 * BYTES, 2);
+    quotas.expectUse("s3://logs", BYTES, 1);
 
     story.expectDone(node, append(record, 1));
     expectRefusal(append(record, 2));
@@ -153,7 +153,7 @@ final class QuotaScenario {
   }
 
   private static Consumer<ObjectStore> append(Body record, long sequence) {
-    ObjectName log = new ObjectName(OTHER_BUCKET, "log");
+    ObjectName log = new ObjectName("logs", "today");
     Optional<Stamp> stamp = Optional.of(new Stamp(new UUID(0, 3), sequence));
     return store -> record.write(store, draft -> store.append(log, draft, new TreeMap<>(), Condition.NONE, Optional.empty(), stamp));
   }
