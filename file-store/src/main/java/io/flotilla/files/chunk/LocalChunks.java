@@ -20,6 +20,8 @@ public final class LocalChunks {
   public static final String STALLED = "its disk is stalled";
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalChunks.class);
+  /** With the default reserve, the margin is 32 MiB. */
+  private static final int MARGIN_FRACTION = 32;
 
   private interface Read {
     int goodLength() throws IOException;
@@ -29,6 +31,7 @@ public final class LocalChunks {
   private final long reserveBytes;
   private final BooleanSupplier isStalled;
   private final NavigableSet<Long> suspects = new ConcurrentSkipListSet<>();
+  private volatile boolean wasFull;
 
   public LocalChunks(ChunkDisk disk, long reserveBytes, BooleanSupplier isStalled) {
     this.disk = disk;
@@ -89,9 +92,15 @@ public final class LocalChunks {
     return suspects;
   }
 
-  /** A full node takes no new chunks, so that Raft keeps its room. */
+  /**
+   * A full node takes no new chunks, so that Raft keeps its room. The answer changes back only with a margin. Otherwise each file
+   * of the store could make the node announce a change, and move chunks.
+   */
   public boolean isFull() throws IOException {
-    return disk.freeBytes() < reserveBytes;
+    long marginBytes = wasFull ? reserveBytes / MARGIN_FRACTION : 0;
+    boolean isNow = disk.freeBytes() - marginBytes < reserveBytes;
+    wasFull = isNow;
+    return isNow;
   }
 
   /** Whether a call of the disk would probably hang. Requests then use other nodes. */
