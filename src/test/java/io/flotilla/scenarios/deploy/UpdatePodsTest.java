@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster from the manifest of 1.3.0 to today's, with two mistakes on the way. */
+/** Upgrades a cluster from the manifest of 1.3.0 to today's, with two mistakes on the way. Then one disk fills. */
 @Tag("slow")
 @Tag("deploy")
 class UpdatePodsTest {
@@ -39,6 +39,7 @@ class UpdatePodsTest {
       load.stop();
       load.assertThatNothingIsLostIn("shop");
       assertThat(sandbox.run("kubectl get --raw '/api/v1/namespaces/shop/pods/https:flotilla-0:8080/proxy/readyz' --request-timeout=20s")).contains("ready");
+      updateWhileADiskIsFull();
     }
   }
 
@@ -60,10 +61,27 @@ class UpdatePodsTest {
     sandbox.run("""
         sed s/flotilla:1.3.0/flotila:1.3.0/ old/deploy/kubernetes.yml | kubectl -n shop apply -f -
         kubectl -n shop wait --for='jsonpath={.status.replicas}=3' statefulset/flotilla --timeout=5m
+        disk="$SANDBOX/claim-$(kubectl -n shop get pvc data-flotilla-2 -o 'jsonpath={.metadata.uid}')"
+        mkdir -p "$disk" && mount -t tmpfs -o size=1g tmpfs "$disk" && ln -s "$disk" small-disk
         kubectl -n shop apply -f old/deploy/kubernetes.yml
         deploy/update-pods -n shop
         fl access add alice --admin --token > alice.token
         """);
+  }
+
+  /** All nodes are ready, but writes need the two with room. So the script replaces only the full one. */
+  private void updateWhileADiskIsFull() throws IOException, InterruptedException {
+    sandbox.run("""
+        fallocate -l "$(($(df --output=avail -B1 small-disk/ | tail -n 1) - (48 << 20)))" small-disk/filler
+        is_needed() { ! fl nodes ok-to-stop flotilla-0; }
+        eventually is_needed
+        kubectl -n shop rollout restart statefulset/flotilla
+        deploy/update-pods -n shop &> "$SANDBOX/logs/update-full" &
+        echo $! > update-pods.pid
+        """);
+    Await.until("the script waits", () -> sandbox.log("update-full").matches("(?s).*replacing .*waiting: flotilla-0 is needed for writes.*"));
+    sandbox.run("kill \"$(cat update-pods.pid)\"");
+    assertThat(sandbox.log("update-full").lines().filter(line -> line.startsWith("replacing"))).containsExactly("replacing flotilla-2");
   }
 
   /** The script replaces one pod, and must then leave the others alone. */
