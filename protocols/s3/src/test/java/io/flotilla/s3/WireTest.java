@@ -48,8 +48,9 @@ class WireTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GET, /b/k?x-id=GetObject, false, GetObject", "PUT, /b/k, true, CopyObject", "PUT, /b/k?acl, false,",
-      "PUT, /b/k?partNumber=1, false,", "DELETE, /b?website, false,", "DELETE, /b/k?retention, false,",
+  @CsvSource({"GET, /b/k?x-id=GetObject, false, GetObject", "PUT, /b/k, true, CopyObject", "PUT, /b/k?acl, false, PutObjectAcl",
+      "PUT, /b/k?partNumber=1, false,", "DELETE, /b?website, false, DeleteBucketWebsite", "DELETE, /b?metrics, false,",
+      "PUT, /b/k?restore, false,", "DELETE, /b/k?retention, false,",
           "POST, /b/k, false,",
       "GET, /b/?list-type=2&prefix=, false, ListObjectsV2", "PUT, /b/k?uploadId=1&partNumber=1, true, UploadPartCopy"})
   void anUnknownParameterSelectsNoCall(String method, String target, boolean hasSource, String call) {
@@ -59,10 +60,11 @@ class WireTest {
   @ParameterizedTest
   @CsvSource({"GET, /b/a.css?v=4, GetObject", "HEAD, /b/a.css?1801388000, HeadObject",
       "GET, /b/k?utm_source=a&versionId=null&prefix=, GetObject", "GET, /b/k?tagging, GetObjectTagging",
-      "GET, /b/k?uploadId=1, ListParts", "GET, /b/k?torrent,", "GET, /b/k?v=4&torrent,", "GET, /b/k?v=4&acl,",
-      "HEAD, /b/k?tagging,", "GET, /b/k?versions,", "GET, /b/k?response-etag=a,", "GET, /b?v=4,", "PUT, /b/k?v=4,",
+      "GET, /b/k?uploadId=1, ListParts", "GET, /b/k?torrent,", "GET, /b/k?v=4&torrent,", "GET, /b/k?v=4&acl, GetObjectAcl",
+      "HEAD, /b/k?tagging,", "GET, /b/k?versions,", "GET, /b/k?response-etag=a,", "GET, /b?v=4, ListObjects",
+      "GET, /b?unknown,", "PUT, /b/k?v=4,",
       "DELETE, /b/k?versionid=1,"})
-  void onlyTheReadOfAnObjectIgnoresAParameterThatNamesNoCall(String method, String target, String call) {
+  void onlyAReadIgnoresAParameterThatNamesNoCall(String method, String target, String call) {
     assertThat(S3Call.of(method, S3Target.parse(target), false).map(S3Call::title)).isEqualTo(Optional.ofNullable(call));
   }
 
