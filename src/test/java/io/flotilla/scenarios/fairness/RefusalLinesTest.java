@@ -137,6 +137,9 @@ class RefusalLinesTest {
         ZooKeeper.call(withDigest, OpCode.getData, new GetDataRequest("/", false));
       });
       awaitLine("zookeeper", "credentials", "carol", "digest");
+      AuthPacket withoutScheme = new AuthPacket(0, "carol:" + WRONG, new byte[0]);
+      assertThatThrownBy(() -> ZooKeeper.call(zooKeeper.session(sockets), OpCode.auth, withoutScheme));
+      awaitLine("zookeeper", "unsupported", "", "not the scheme carol");
       zooKeeper.session(sockets, alice).getOutputStream().write(ByteBuffer.allocate(Integer.BYTES).putInt(100 << 20).array());
       awaitLine("zookeeper", "limit", "alice", "setting=flotilla.zookeeper.max-frame-size");
       Socket session = zooKeeper.session(sockets, alice);

@@ -118,6 +118,7 @@ final class BlockingCalls<T> {
       case INVALID_PART, PART_TOO_SMALL -> Problem.badRequest(detail);
       case LOCKED, SOURCE_CHANGED -> Problem.of(Problem.Kind.CONFLICT, detail);
       case QUOTA_EXCEEDED -> Problem.of(Problem.Kind.QUOTA_EXCEEDED, detail);
+      case FULL, TOO_LARGE, KEY_TOO_LONG -> Problem.unavailable(detail, 1).dueToLimit("");
       case OUTCOME_UNKNOWN -> unknown.apply(detail);
       default -> Problem.unavailable(detail, 1);
     };

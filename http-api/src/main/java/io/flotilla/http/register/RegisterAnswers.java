@@ -9,6 +9,7 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.http.Response;
+import io.flotilla.traffic.Refusal;
 import java.util.Map;
 
 /** Maps the replies of registers to status codes and JSON. */
@@ -28,7 +29,7 @@ final class RegisterAnswers {
       case RegisterReply.Invalid(var message) -> problem(Problem.badRequest(message));
       case RegisterReply.TooLarge(var bytes) -> problem(Problem.of(Kind.TOO_LARGE,
           "value: %d bytes, but at most %d are allowed".formatted(bytes, RegisterRequest.MAX_VALUE_BYTES)));
-      case RegisterReply.NotApplied(var reason) -> problem(Problem.unavailable(reason.message(), RETRY_AFTER_SECONDS));
+      case RegisterReply.NotApplied(var reason) -> problem(notApplied(reason));
       case RegisterReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
           "the write may have been applied, or may still be; read the register, or retry the write if it has a version"));
     };
@@ -36,6 +37,16 @@ final class RegisterAnswers {
 
   private static Response found(RegisterReply.Found found) {
     return Answers.value(found.value()).withHeader("Flotilla-Version", Long.toString(found.version()));
+  }
+
+  private static Problem notApplied(RegisterReply.Reason reason) {
+    Problem problem = Problem.unavailable(reason.message(), RETRY_AFTER_SECONDS);
+    return switch (reason) {
+      case LEVEL_TOO_LOW -> problem.dueTo(Refusal.Kind.UNSUPPORTED, "");
+      case OVERLOADED, TOO_MANY_NAMES, TOO_MANY_TOMBSTONES -> problem.dueToLimit("");
+      case DISKS_FULL -> problem.dueToLimit("flotilla.persistence.disk-reserve");
+      case NO_QUORUM, CONTENDED -> problem;
+    };
   }
 
   private static Problem mismatch(long version) {

@@ -78,8 +78,13 @@ final class Credentials {
       case Identity.IP     -> new Accepted(NO_BODY);
       case Identity.X509   -> has(Identity.X509) ? new Accepted(NO_BODY) : new Refused(RefusalCauses.NO_CERTIFICATE);
       default -> new Refused(new Refusal.Cause(Refusal.Kind.UNSUPPORTED,
-          "addauth must have the scheme digest, ip or x509, not the scheme " + auth.scheme()));
+          "addauth must have the scheme digest, ip or x509, not the scheme " + beforeColon(auth.scheme())));
     };
+  }
+
+  /** After {@code addauth user:password} in zkCli, the scheme has the password. */
+  private static String beforeColon(String scheme) {
+    return scheme.split(":", -1)[0];
   }
 
   /** A text without a colon is no claimed user, because it could be a password. */
