@@ -54,7 +54,8 @@ class StartingNodeTest {
       Stream.of(rest.port(), etcdPort, zooKeeperPort, s3.port()).forEach(StartingNodeTest::awaitPort);
 
       List<Future<Object>> calls = Stream.of(write(new Rest(rest, Map.of()), alice), write(new Etcd(new Http(client, etcdPort)), alice),
-          write(new ZooKeeper(zooKeeperPort), alice), write(new S3(s3), alice), watch(etcdPort, alice)).map(threads::submit).toList();
+          write(new ZooKeeper(zooKeeperPort), alice), write(new S3(s3), alice), watch(etcdPort, alice), saveSnapshot(etcdPort, alice))
+          .map(threads::submit).toList();
       // Probes and the local token do not wait. Meanwhile the writes arrive.
       assertThat(nodes.get("n1", "/readyz").statusCode()).isEqualTo(503);
       assertThat(nodes.get("n1", "/metrics").statusCode()).isEqualTo(200);
@@ -63,6 +64,8 @@ class StartingNodeTest {
       nodes.resume("n2");
       nodes.resume("n3");
       assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(Await.LIMIT));
+      Await.until("the call that has waited counts as alice's", () -> Files.readAllLines(nodes.folder().resolve("logs/n1.log")).stream()
+          .anyMatch(line -> line.matches(".*refused: port=etcd kind=permission .* user=\"alice\" .*Snapshot.*")));
     }
   }
 
@@ -78,6 +81,15 @@ class StartingNodeTest {
     return () -> {
       protocol.write(user, Protocol.SMALL_BYTES);
       return protocol;
+    };
+  }
+
+  /** The user lacks the permission. */
+  private static Callable<Object> saveSnapshot(int port, Login user) {
+    return () -> {
+      try (GrpcClient grpc = new GrpcClient(port)) {
+        return assertThat(grpc.call(Method.SNAPSHOT, "{}", "token", user.token()).toString()).contains("permission denied");
+      }
     };
   }
 

@@ -28,7 +28,8 @@ final class Call {
 
   final Method method;
   final Metadata metadata;
-  final Tenant tenant;
+  /** It changes if the node gets its users only after the call was opened. */
+  Tenant tenant;
   final CallThrottle.Turns turns = new CallThrottle.Turns();
   final long beganNanos;
   final Sink sink;

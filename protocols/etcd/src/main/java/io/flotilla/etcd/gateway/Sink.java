@@ -48,6 +48,9 @@ public interface Sink {
   /** The result completes once the bytes need no more memory, because they have been sent or dropped. */
   CompletionStage<Void> write(Piece piece);
 
+  /** The call has waited for the node's users, and its caller is one of them. */
+  default void onIdentified() {}
+
   /** The stream continues, and a response tells the client about this error. */
   default void onWatcherRefused(EtcdError error) {}
 

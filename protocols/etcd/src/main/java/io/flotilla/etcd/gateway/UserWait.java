@@ -1,6 +1,8 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.traffic.Tenant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,8 +39,19 @@ final class UserWait {
   void resume() {
     for (Call call : List.copyOf(waiting.keySet())) {
       if (!mustWait(call)) {
+        identify(call);
         waiting.remove(call).forEach(Runnable::run);
       }
+    }
+  }
+
+  /** Otherwise a stream would count as a stranger's for its whole life, and get no fair part of the watchers. */
+  private void identify(Call call) {
+    try {
+      call.tenant = Tenant.of(context.access.nameOf(call.metadata), call.metadata.address());
+      call.sink.onIdentified();
+    } catch (EtcdException _) {
+      // Its first step refuses the call, unless that is a login.
     }
   }
 

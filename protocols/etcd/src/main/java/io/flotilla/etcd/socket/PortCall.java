@@ -293,6 +293,15 @@ abstract class PortCall implements Incoming, Sink {
   }
 
   @Override
+  public final void onIdentified() {
+    execute(() -> {
+      if (peer.link.channel().isOpen()) {
+        var _ = requests.recognise(head);
+      }
+    });
+  }
+
+  @Override
   public final void onWatcherRefused(EtcdError error) {
     execute(() -> head.report().maybeReportRefusal(error));
   }
