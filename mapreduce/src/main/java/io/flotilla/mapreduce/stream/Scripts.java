@@ -25,8 +25,8 @@ record Scripts(TaskWork work, MapReduceSettings settings, Runnable beat) {
   Script start(String role, String command, Optional<String> source, TaskContext<?, ?> context, Script.Pairs pairs) throws IOException {
     // Without pipefail, only the last command of a pipeline could fail the task.
     ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(withSideFilesFirst(command)));
-    // Otherwise a JVM would size its heap for the whole machine, and exceed the limit with garbage. Its own -Xmx still wins.
-    settings.fixedTaskMemoryBytes().ifPresent(bytes -> builder.environment().put("JAVA_TOOL_OPTIONS", "-Xmx" + (bytes >> 20) / 2 + "m"));
+    // Otherwise a JVM would size its heap for the whole machine, and exceed the limit with garbage. Its own -Xmx or -Xms still wins.
+    settings.fixedTaskMemoryBytes().ifPresent(bytes -> builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:ErgoHeapSizeLimit=" + bytes / 2));
     for (Map.Entry<String, String> variable : variables(source).entrySet()) {
       builder.environment().put(variable.getKey(), encodable(variable.getValue()));
     }
