@@ -308,6 +308,8 @@ class NodeTaskRunnerTest {
     assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, source.toString())).isZero();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     assertThat(run(script("'%s' -cp %s Garbage".formatted(java, folder)))).isInstanceOf(TaskOutcome.MapDone.class);
+    assertThat(run(script("'%s' -Xms160m -version".formatted(java)))).as("with a larger heap of its own")
+        .isInstanceOf(TaskOutcome.MapDone.class);
   }
 
   /** On a slow machine the timeout may also end an attempt that is still starting. The test then repeats that attempt. */
