@@ -1,7 +1,5 @@
 package io.flotilla.cli.admin;
 
-import static io.flotilla.cli.common.AdminRequests.path;
-
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
