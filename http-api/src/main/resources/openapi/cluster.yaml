@@ -1009,6 +1009,7 @@ components:
         id: {type: string}
         okToStop: {type: boolean}
         reasons: {type: array, items: {type: string}, description: Why the node must not stop now.}
+        detail: {type: string, description: A warning below level 5. There the other nodes cannot learn of a yes.}
     ReclaimResult:
       type: object
       required: [id, reclaimed]

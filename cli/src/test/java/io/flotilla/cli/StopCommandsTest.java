@@ -69,6 +69,14 @@ class StopCommandsTest {
   }
 
   @Test
+  void aNodeThatCannotAnswerYetIsReportedAtOnce() {
+    String notYet = "503 {'outcome':'not-applied','detail':'this is n2'}";
+
+    assertThat(node.run(flotilla, "nodes prepare-stop n1", notYet, notYet, "200 {'okToStop':true}")).isZero();
+    assertThat(flotilla.err()).contains("this is n2", "20 s");
+  }
+
+  @Test
   void anOlderNodeCannotPrepareItsStop() {
     assertThat(node.run(flotilla, "nodes prepare-stop n1", ScriptedNode.refusal(404))).isOne();
     assertThat(flotilla.err()).contains("run an older version");

@@ -6,6 +6,7 @@ import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.quota.QuotaScope;
+import io.flotilla.codec.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class FakeCluster implements ClusterAdmin {
   final ClientAdmission admission = new ClientAdmission();
   final QuotaGuard quotas = new QuotaGuard(System::nanoTime);
   volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
+  volatile int folderLevel = Level.HIGHEST;
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private volatile AdminReply reply = new AdminReply.Done();
   private volatile Readiness readiness = new Readiness(List.of());

@@ -214,7 +214,7 @@ final class TestServer implements AutoCloseable {
         logins.routes(),
         new QuotaRoutes(new QuotaClient(new LocalMeta(Meters.LEVEL)), cluster.quotas, FakeCluster::obstacleTo, http.bodies()).routes(),
         new SpaceRoutes("n1", () -> new AdminReply.Done().now()).routes(),
-        new StopRoutes("n1", () -> CompletableFuture.completedFuture(Optional.of(List.of()))).routes(),
+        new StopRoutes("n1", () -> CompletableFuture.completedFuture(Optional.of(List.of())), () -> cluster.folderLevel).routes(),
         new LogLevelRoutes("n1", Optional.of(new FakeLogLevels()), http.bodies()).routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,

@@ -53,16 +53,22 @@ final class PrepareStopCommand implements Callable<Integer> {
     // An open connection would outlive the node's DNS name. Then the last pods of a deleted cluster would wait for each other.
     Request request = new Request("POST", path("nodes", id, "prepare-stop"), Map.of("Connection", "close"), new byte[0]);
     long endNanos = System.nanoTime() + PATIENCE.toNanos();
-    while (true) {
+    for (boolean isFirst = true; true; isFirst = false) {
+      String problem;
       try {
         Endpoints.Answer answer = cluster.askNewer(request);
         if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR || System.nanoTime() - endNanos >= 0) {
           return Endpoints.ok(answer);
         }
+        problem = answer.problem();
       } catch (IOException failure) {
         if (System.nanoTime() - endNanos >= 0) {
           throw failure;
         }
+        problem = failure.getMessage();
+      }
+      if (isFirst) {
+        cluster.sayProgress("%s. Retrying for %d s.".formatted(problem, PATIENCE.toSeconds()));
       }
       pause();
     }
