@@ -10,6 +10,7 @@ import io.flotilla.cluster.placement.Tolerance;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.raft.PeerId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,12 +40,20 @@ record WriteNeeds(Registry registry, List<PolledGroup> groups, Map<String, NodeA
       RoomTolerance room = new RoomTolerance(majority.halves(), answeringVotersOf(group), group.leader, fullDisks, fullStores);
       boolean hasChunks = majority.group().equals(ChunkTolerance.GROUP);
       needing.forEach((node, ids) -> {
-        if (majority.needs(node) || room.needs(node) || (hasChunks && files.needs(node))) {
+        if (majority.needs(node) || room.needs(node) || (hasChunks && mayNeedForChunks(group, files, node))) {
           ids.add(majority.group());
         }
       });
     }
     return needing;
+  }
+
+  /** Without a survey, any working data node may be one of the last with room. Without a leader, no chunk is written anyway. */
+  private boolean mayNeedForChunks(PolledGroup group, ChunkTolerance files, String node) {
+    if (chunks.isKnown()) {
+      return files.needs(node);
+    }
+    return group.leader.isPresent() && !PeerId.isWitness(node) && !files.absent().contains(node) && !files.retired().contains(node);
   }
 
   /** A stalled replica falls silent once it lacks an entry. */

@@ -28,6 +28,8 @@ class StopCheckTest {
   private static final String LAGGING = "LAGGING";
   /** Too little room for chunks, which is no condition of the node. */
   private static final String NO_CHUNKS = "NO_CHUNKS";
+  /** The file store has not said which nodes have room. */
+  private static final String NO_SURVEY = "NO_SURVEY";
   private static final Set<String> WITHOUT_VOTE = Set.of(DOWN, LAGGING, "STALLED_DISK", "STALLED_STATE_MACHINE", "QUARANTINED_REPLICA");
 
   @ParameterizedTest
@@ -53,6 +55,7 @@ class StopCheckTest {
       a b:STALLED_FILES_DISK c:STALLED_FILES_DISK             | b c
       a b c:NO_CHUNKS                                         | c
       a b:NO_CHUNKS c:NO_CHUNKS                               | a b c
+      a:NO_SURVEY b c d w.witness                             | w.witness
       a b c d e:FULL_DISK                                     | a b c d e
       a b c d:FULL_DISK e:FULL_DISK                           | d e
       a b c d e:STOPPING                                      | e
@@ -95,7 +98,7 @@ class StopCheckTest {
     });
     Tolerance majority = new Tolerance(ChunkTolerance.GROUP, List.of(states.keySet()), working, Optional.empty());
     return new WriteNeeds(Registry.EMPTY, List.of(new WriteNeeds.PolledGroup(majority, running, Optional.of("a"))), answers,
-        new ChunkSurvey(true, 3, shares));
+        states.containsValue(NO_SURVEY) ? ChunkSurvey.UNKNOWN : new ChunkSurvey(true, 3, shares));
   }
 
   private static NodeView viewOf(String id, String state, List<String> neededBy) {
