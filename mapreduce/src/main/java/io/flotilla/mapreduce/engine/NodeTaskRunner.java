@@ -102,14 +102,19 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
 
   @Override
   public void cancel(AttemptId id) {
-    Optional.ofNullable(attempts.get(id)).ifPresent(ChildAttempt::cancel);
+    Optional.ofNullable(attempts.get(id)).ifPresent(this::cancelSoon);
+  }
+
+  /** The caller is an actor, and it can take long to kill a script that keeps starting processes. */
+  private void cancelSoon(ChildAttempt attempt) {
+    executeUnlessClosed(attempt::cancel);
   }
 
   /** The files go after the attempts, which could otherwise write new ones. */
   @Override
   public void jobEnded(String jobId) {
     List<ChildAttempt> ofJob = attempts.values().stream().filter(attempt -> attempt.jobId().equals(jobId)).toList();
-    ofJob.forEach(ChildAttempt::cancel);
+    ofJob.forEach(this::cancelSoon);
     CompletableFuture<?>[] left = ofJob.stream().map(attempt -> attempt.left).toArray(CompletableFuture[]::new);
     Background.watch("The removal of a job's files", CompletableFuture.allOf(left).thenRunAsync(() -> {
       endPool(jobId);
