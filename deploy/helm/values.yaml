@@ -16,7 +16,8 @@ storage:
   # Empty: the default class.
   className: ""
 
-# The heap is half of the memory. There is no CPU limit, because a throttled leader misses its heartbeats.
+# The heap is half of the memory. A MapReduce task may use 512 MiB, and 1 GiB from a memory of 6Gi on.
+# There is no CPU limit, because a throttled leader misses its heartbeats.
 resources:
   cpu: 2
   memory: 4Gi
