@@ -76,7 +76,12 @@ class UpdatePodsTest {
         is_needed() { ! fl nodes ok-to-stop flotilla-0; }
         eventually is_needed
         kubectl -n shop rollout restart statefulset/flotilla
-        deploy/update-pods -n shop &> "$SANDBOX/logs/update-full" &
+        # The first question fails, as if its connection had broken. That is no permission.
+        mkdir flaky
+        printf '#!/bin/bash\\n[[ " $* " = *" exec "* ]] && mkdir failed-once 2> /dev/null && exit 1\\nexec %s "$@"\\n' \\
+          "$(type -P kubectl)" > flaky/kubectl
+        chmod +x flaky/kubectl
+        PATH="$PWD/flaky:$PATH" deploy/update-pods -n shop --name flotilla &> "$SANDBOX/logs/update-full" &
         echo $! > update-pods.pid
         """);
     Await.until("the script waits", () -> sandbox.log("update-full").matches("(?s).*replacing .*waiting: flotilla-0 is needed for writes.*"));
