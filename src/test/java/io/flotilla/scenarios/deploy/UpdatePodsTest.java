@@ -77,15 +77,13 @@ class UpdatePodsTest {
         eventually is_needed
         kubectl -n shop rollout restart statefulset/flotilla
         # The first question fails, as if its connection had broken. That is no permission.
-        mkdir flaky
-        printf '#!/bin/bash\\n[[ " $* " = *" exec "* ]] && mkdir failed-once 2> /dev/null && exit 1\\nexec %s "$@"\\n' \\
-          "$(type -P kubectl)" > flaky/kubectl
-        chmod +x flaky/kubectl
-        PATH="$PWD/flaky:$PATH" deploy/update-pods -n shop --name flotilla &> "$SANDBOX/logs/update-full" &
+        touch fail-once
+        FAIL_EXEC_ONCE="$PWD/fail-once" deploy/update-pods -n shop --name flotilla &> "$SANDBOX/logs/update-full" &
         echo $! > update-pods.pid
         """);
     Await.until("the script waits", () -> sandbox.log("update-full").matches("(?s).*replacing .*waiting: flotilla-0 is needed for writes.*"));
     sandbox.run("kill \"$(cat update-pods.pid)\"");
+    sandbox.run("test ! -e fail-once");
     assertThat(sandbox.log("update-full").lines().filter(line -> line.startsWith("replacing"))).containsExactly("replacing flotilla-2");
   }
 
