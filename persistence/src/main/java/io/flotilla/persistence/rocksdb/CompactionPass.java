@@ -24,7 +24,7 @@ import org.rocksdb.Status;
 final class CompactionPass {
   private static final long SLICE_BYTES = 32 << 20;
   /** A replica cannot spill during a step. */
-  private static final Duration STEP_TIME = Duration.ofSeconds(2);
+  static final Duration STEP_TIME = Duration.ofSeconds(2);
   private static final Duration WATCH_EVERY = Duration.ofMillis(5);
 
   private final DiskReserve reserve;

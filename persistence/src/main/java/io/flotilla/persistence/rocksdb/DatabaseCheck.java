@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -28,10 +29,12 @@ final class DatabaseCheck {
   /**
    * Verifies all checksums of a database.
    *
+   * @param more gets the database and its column families, read-only, unless it is new
    * @throws CorruptedDataException a file is damaged, and not by a crash. The message names the file
    * @throws RocksDBException RocksDB itself found the damage
    */
-  static void verify(Path directory, RocksOptions options) throws IOException, RocksDBException {
+  static void verify(Path directory, RocksOptions options, BiConsumer<RocksDB, List<ColumnFamilyHandle>> more)
+      throws IOException, RocksDBException {
     if (!Files.exists(directory.resolve(CURRENT))) {
       checkEmpty(directory);
       return;
@@ -46,6 +49,9 @@ final class DatabaseCheck {
         mark.verifyLogs(manifest, rocks.getLongProperty("rocksdb.min-log-number-to-keep"));
         rocks.verifyChecksum();
         BlobFileCheck.verifyAll(rocks, directory);
+        if (families.size() > 1) {
+          more.accept(rocks, families);
+        }
       } finally {
         families.forEach(ColumnFamilyHandle::close); // must be closed before the database; otherwise RocksDB aborts the process
       }

@@ -3,7 +3,7 @@ package io.flotilla.persistence.rocksdb;
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.DiskSpace;
 
-/** The space of a data folder with a RocksDB. */
+/** The space of a data folder's RocksDB. */
 final class FolderSpace implements DiskSpace {
   private final RocksDatabase database;
   private final JournalStore journal;

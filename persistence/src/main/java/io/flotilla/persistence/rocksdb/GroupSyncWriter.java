@@ -1,5 +1,7 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.segment.EventWrite;
+import io.flotilla.persistence.segment.SegmentLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -9,12 +11,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Writes changes to the database, in batches. Operations from all callers that arrive during a sync form the next batch, which needs only one
- * sync. Operations take effect in the order of {@link #submit}.
+ * Writes changes to the database and to the segments, in batches. Changes from all callers that arrive during a sync form the next batch,
+ * which needs only one sync. A batch is for one of the two. All changes take effect in the order in which they were queued.
  *
  * <p>Only one batch is written at a time, as a task of the executor. On a node, the journal actor and this writer share one thread. Messages that
  * arrive during a sync are handled after it, and their writes form the next batch.
@@ -30,16 +33,31 @@ final class GroupSyncWriter {
     default boolean readsDatabase() {
       return false;
     }
+
+    /** Called once the change is written, before the next batch. */
+    default void onWritten() {}
   }
 
   /** A batch takes no more writes once it has reached this size. */
   private static final long MAX_GROUP_BYTES = 4 << 20;
 
-  private record Pending(Operation operation, CompletableFuture<Void> done) {}
+  private sealed interface Work {
+    CompletableFuture<?> done();
+  }
+
+  private record Pending(Operation operation, CompletableFuture<Void> done) implements Work {}
+
+  private record Appending(SegmentLog segments, List<EventWrite> writes, CompletableFuture<Void> done) implements Work {}
+
+  private record Step<T>(Supplier<T> task, CompletableFuture<T> done) implements Work {
+    void run() {
+      done.complete(task.get());
+    }
+  }
 
   private final RocksDatabase database;
   private final Executor executor;
-  private final Queue<Pending> queue = new ConcurrentLinkedQueue<>();
+  private final Queue<Work> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
   private volatile LongConsumer onSynced = _ -> { };
@@ -57,11 +75,29 @@ final class GroupSyncWriter {
    */
   CompletableFuture<Void> submit(Operation operation) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    queue.add(new Pending(operation, done));
+    enqueue(new Pending(operation, done));
+    return done;
+  }
+
+  /** Like {@link #submit}, for events in the segments. Writes whose numbers do not rise fail alone. */
+  CompletableFuture<Void> append(SegmentLog segments, List<EventWrite> writes) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    enqueue(new Appending(segments, writes, done));
+    return done;
+  }
+
+  /** Queues a task that runs between two batches, and may write by itself. An exception counts as a failure of the disk. */
+  <T> CompletableFuture<T> run(Supplier<T> task) {
+    CompletableFuture<T> done = new CompletableFuture<>();
+    enqueue(new Step<>(task, done));
+    return done;
+  }
+
+  private void enqueue(Work work) {
+    queue.add(work);
     if (queued.getAndIncrement() == 0) {
       executor.execute(this::writeBatch);
     }
-    return done;
   }
 
   /** Completed once all earlier operations are written. Reads after that see them. */
@@ -79,21 +115,71 @@ final class GroupSyncWriter {
   }
 
   private void writeBatch() {
-    int taken = 0;
+    List<Work> taken = new ArrayList<>();
+    try {
+      Work first = takeNext(taken);
+      if (failure.isDone()) {
+        throw failure.join();
+      }
+      switch (first) {
+        case Pending operation -> writeOperations(operation, taken);
+        case Appending appending -> writeEvents(appending, taken);
+        case Step<?> step -> step.run();
+      }
+    } catch (RuntimeException e) {
+      boolean _ = failure.complete(e);
+      taken.forEach(work -> work.done().completeExceptionally(e));
+    } finally {
+      if (queued.addAndGet(-taken.size()) > 0) {
+        executor.execute(this::writeBatch);
+      }
+    }
+  }
+
+  private Work takeNext(List<Work> taken) {
+    taken.add(queue.remove());
+    return taken.getLast();
+  }
+
+  private void writeEvents(Appending first, List<Work> taken) {
+    long startedNanos = System.nanoTime();
+    long bytes = add(first);
+    while (bytes < MAX_GROUP_BYTES && queue.peek() instanceof Appending next) {
+      takeNext(taken);
+      bytes += add(next);
+    }
+    first.segments.sync();
+    onSynced.accept(System.nanoTime() - startedNanos);
+    taken.forEach(work -> work.done().complete(null));
+  }
+
+  /** Returns the size. */
+  private static long add(Appending next) {
+    long bytes = 0;
+    for (EventWrite write : next.writes) {
+      if (!next.segments.maybeAppend(write)) {
+        next.done.completeExceptionally(new IllegalArgumentException("%s: event %d is not above its earlier ones. Does another actor have this id?"
+            .formatted(write.persistenceId(), write.events().getFirst().sequenceNr())));
+        break;
+      }
+      bytes += write.sizeBytes();
+    }
+    return bytes;
+  }
+
+  private void writeOperations(Pending first, List<Work> taken) {
     try (WriteBatch batch = new WriteBatch()) {
       List<Pending> operations = new ArrayList<>();
-      for (Pending next = queue.peek(); next != null && fits(next, batch); next = queue.peek()) {
-        queue.remove();
-        taken++;
+      if (add(first, batch)) {
+        operations.add(first);
+      }
+      while (queue.peek() instanceof Pending next && fits(next, batch)) {
+        takeNext(taken);
         if (add(next, batch)) {
           operations.add(next);
         }
       }
       commit(batch, operations);
-    } finally {
-      if (queued.addAndGet(-taken) > 0) {
-        executor.execute(this::writeBatch);
-      }
     }
   }
 
@@ -119,20 +205,12 @@ final class GroupSyncWriter {
   }
 
   private void commit(WriteBatch batch, List<Pending> operations) {
-    try {
-      if (failure.isDone()) {
-        throw failure.join();
-      }
-      if (batch.count() > 0) {
-        long startedNanos = System.nanoTime();
-        database.write(batch);
-        onSynced.accept(System.nanoTime() - startedNanos);
-      }
-    } catch (RuntimeException e) {
-      boolean _ = failure.complete(e);
-      operations.forEach(it -> it.done.completeExceptionally(e));
-      return;
+    if (batch.count() > 0) {
+      long startedNanos = System.nanoTime();
+      database.write(batch);
+      onSynced.accept(System.nanoTime() - startedNanos);
     }
+    operations.forEach(it -> it.operation.onWritten());
     operations.forEach(it -> it.done.complete(null));
   }
 }

@@ -3,14 +3,14 @@ package io.flotilla.persistence.rocksdb;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.rocksdb.GroupSyncWriter.Operation;
-import java.util.ArrayList;
+import io.flotilla.persistence.segment.UpperTier;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** The journal's events in the database. Does not depend on actors. Thread-safe. */
+/** The journal's events in the database, and the deletions of both tiers. Does not depend on actors. Thread-safe. */
 final class JournalStore {
   /** A serialized event to write. */
   record Append(String persistenceId, long sequenceNr, byte[] event) {}
@@ -34,9 +34,14 @@ final class JournalStore {
 
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
+  private final RocksTier stored;
+  private final UpperTier segments;
   private final AtomicLong deletions = new AtomicLong();
+  private final AtomicLong deletionsInDatabase = new AtomicLong();
 
-  JournalStore(RocksDatabase database, GroupSyncWriter writer) {
+  JournalStore(RocksDatabase database, GroupSyncWriter writer, UpperTier segments) {
+    this.stored = new RocksTier(database);
+    this.segments = segments;
     this.database = database;
     this.writer = writer;
   }
@@ -65,13 +70,8 @@ final class JournalStore {
 
   /** The highest sequence number ever used, even if its event was deleted; 0 if there is none. */
   long highestSequenceNr(String persistenceId) {
-    List<Long> last = new ArrayList<>(1);
-    database.scanBackwards(KeyLayout.event(persistenceId, 0), KeyLayout.event(persistenceId, Long.MAX_VALUE), (key, _) -> {
-      last.add(KeyLayout.sequenceNr(key));
-      return false;
-    });
-    long deleted = deletion(persistenceId).highestSequenceNr;
-    return last.isEmpty() ? deleted : Math.max(last.getFirst(), deleted);
+    long last = segments.lastSequenceNr(persistenceId).orElseGet(() -> stored.lastSequenceNr(persistenceId));
+    return Math.max(last, stored.deletion(persistenceId).highestSequenceNr);
   }
 
   /** Completed once all earlier writes are done. {@link #highestSequenceNr} then includes them. */
@@ -82,6 +82,8 @@ final class JournalStore {
   /** Deletes events up to a sequence number. The highest sequence number is kept. */
   CompletableFuture<Void> deleteUpTo(String persistenceId, long toSequenceNr) {
     return writer.submit(new Operation() {
+      private long upTo;
+
       @Override
       public boolean readsDatabase() {
         return true;
@@ -89,7 +91,12 @@ final class JournalStore {
 
       @Override
       public void addTo(WriteBatch batch) throws RocksDBException {
-        delete(persistenceId, toSequenceNr, batch);
+        upTo = delete(persistenceId, toSequenceNr, batch);
+      }
+
+      @Override
+      public void onWritten() {
+        segments.onDeleted(persistenceId, upTo);
       }
     });
   }
@@ -99,25 +106,28 @@ final class JournalStore {
     return deletions.get();
   }
 
-  private void delete(String persistenceId, long toSequenceNr, WriteBatch batch) throws RocksDBException {
-    Deletion before = deletion(persistenceId);
+  /** How many of these have covered events in the database. */
+  long deletionsInDatabase() {
+    return deletionsInDatabase.get();
+  }
+
+  /** Returns up to which number the events are then deleted. */
+  private long delete(String persistenceId, long toSequenceNr, WriteBatch batch) throws RocksDBException {
+    Deletion before = stored.deletion(persistenceId);
     long highest = highestSequenceNr(persistenceId);
     long upTo = Math.min(toSequenceNr, highest);
     if (upTo <= before.upToSequenceNr) {
-      return;
+      return before.upToSequenceNr;
     }
     deletions.incrementAndGet();
-    // Ranges do not overlap. So RocksDB can drop a tombstone as soon as the events that it covers are gone.
-    batch.deleteRange(KeyLayout.event(persistenceId, before.upToSequenceNr + 1), KeyLayout.event(persistenceId, upTo + 1));
+    if (stored.lastSequenceNr(persistenceId) > before.upToSequenceNr) {
+      deletionsInDatabase.incrementAndGet();
+      // Ranges do not overlap. So RocksDB can drop a tombstone as soon as the events that it covers are gone.
+      batch.deleteRange(KeyLayout.event(persistenceId, before.upToSequenceNr + 1), KeyLayout.event(persistenceId, upTo + 1));
+    }
     byte[] key = KeyLayout.deletion(persistenceId);
     batch.put(key, Checksum.add(key, Deletion.CODEC.encode(new Deletion(highest, upTo))));
-  }
-
-  private Deletion deletion(String persistenceId) {
-    byte[] key = KeyLayout.deletion(persistenceId);
-    return database.get(key)
-        .map(record -> Checksum.decode(() -> database.directory() + ", deletions of " + persistenceId, key, record, Deletion.CODEC))
-        .orElse(Deletion.NONE);
+    return upTo;
   }
 
   /** A replay in progress. It remembers the last event, so that it can locate damage that RocksDB itself finds. */

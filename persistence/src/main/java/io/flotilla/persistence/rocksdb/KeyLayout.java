@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
  * <pre>
  * records:  03                                 the node's own record
  *           04                                 the marks of its quarantined replicas
+ *           05                                 the list of the journal's segments
  *           20 length persistenceId sequenceNr an event
  *           30 length persistenceId 0          the deletions, with the highest sequence number ever used
  *           40 length persistenceId sequenceNr manifest of a snapshot
@@ -35,6 +36,10 @@ final class KeyLayout {
 
   static byte[] quarantineRecord() {
     return new byte[] {0x04};
+  }
+
+  static byte[] segmentList() {
+    return new byte[] {0x05};
   }
 
   static byte[] event(String persistenceId, long sequenceNr) {

@@ -10,7 +10,7 @@ import org.apache.pekko.persistence.serialization.MessageFormats.PersistentPaylo
 import org.apache.pekko.protobufv3.internal.ByteString;
 
 /**
- * Wraps serialized objects of format 1 as Pekko's serializers of events and snapshots do. The objects are not deserialized.
+ * Wraps serialized objects of format 1 or of a segment as Pekko's serializers of events and snapshots do. The objects are not deserialized.
  * So their bytes stay the same, and a class that the application no longer has cannot prevent the conversion.
  */
 final class PekkoEnvelopes {

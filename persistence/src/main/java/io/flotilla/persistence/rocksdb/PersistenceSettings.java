@@ -18,6 +18,9 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   /** A start reads and replays logs of about twice this size. */
   private static final long MAX_MEMTABLE_BYTES = 2L << 30;
   private static final long MIN_CACHE_BYTES = 1 << 20;
+  private static final long MIN_SEGMENT_BYTES = 64 << 10;
+  /** A start holds one segment in the heap. */
+  private static final long MAX_SEGMENT_BYTES = 32 << 20;
 
   /** The setting {@code blob-files}. */
   enum BlobUse { AUTO, ON, OFF }
@@ -35,6 +38,8 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
     SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
     long _ = cacheBytes(systemConfig);
     BlobUse _ = blobUse(systemConfig);
+    int _ = segmentBytes(systemConfig);
+    boolean _ = wantsDirectIo(systemConfig);
     return new PersistenceSettings(
         directory(reader),
         reader.choice("fsync", Fsync.class) == Fsync.ALWAYS,
@@ -49,6 +54,16 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
 
   static BlobUse blobUse(Config systemConfig) {
     return SettingsReader.ofBlock(systemConfig, AREA).choice("blob-files", BlobUse.class);
+  }
+
+  static int segmentBytes(Config systemConfig) {
+    return (int) SettingsReader.ofBlock(systemConfig, AREA).size("segment-size", MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
+  }
+
+  /** Without syncs, a direct write would wait for the disk for nothing. */
+  static boolean wantsDirectIo(Config systemConfig) {
+    SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
+    return reader.isOn("direct-io") && reader.choice("fsync", Fsync.class) == Fsync.ALWAYS;
   }
 
   private static Path directory(SettingsReader reader) {

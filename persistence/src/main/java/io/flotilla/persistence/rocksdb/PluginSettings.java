@@ -21,8 +21,8 @@ final class PluginSettings {
   private static final String SHARED = "flotilla.persistence";
   private static final String DIRECTORY = "directory";
   private static final String KEEP_SNAPSHOTS = "keep-snapshots";
-  /** Not among the keys that identify a copy of the block, because copies from older releases lack it. */
-  private static final String BLOB_FILES = "blob-files";
+  /** Not among the keys that identify a copy of the block, because copies from older releases lack them. */
+  private static final List<String> NEWER_KEYS = List.of("blob-files", "segment-size", "direct-io");
   private static final List<String> DATABASE_KEYS =
       List.of("fsync", "memtable-size", "cache-size", "disk-reserve", "old-history-suffix");
 
@@ -36,7 +36,7 @@ final class PluginSettings {
     this.pluginId = pluginId;
     this.refusal = pathOf(DIRECTORY).flatMap(this::refusalOf);
     DATABASE_KEYS.forEach(this::warnIfDifferent);
-    warnIfDifferent(BLOB_FILES);
+    NEWER_KEYS.forEach(this::warnIfDifferent);
   }
 
   /**

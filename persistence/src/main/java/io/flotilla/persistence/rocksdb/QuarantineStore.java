@@ -2,8 +2,8 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.os.DurableFiles;
 import io.flotilla.os.PrivateFolders;
-import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.DurableRecord;
+import io.flotilla.persistence.segment.SegmentFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +14,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 
 /** What a node stores for its quarantined replicas: their marks, and copies of the database. Methods block. */
 public final class QuarantineStore {
@@ -21,10 +23,14 @@ public final class QuarantineStore {
   private static final String FORMAT_FILE = "FORMAT";
 
   private final RocksDatabase database;
+  private final JournalFiles files;
+  private final GroupSyncWriter writer;
   private final DurableRecord marks;
 
-  QuarantineStore(RocksDatabase database, GroupSyncWriter writer) {
-    this.database = database;
+  QuarantineStore(JournalFiles files, GroupSyncWriter writer) {
+    this.database = files.database();
+    this.files = files;
+    this.writer = writer;
     this.marks = new NodeRecordStore(database, writer, KeyLayout.quarantineRecord());
   }
 
@@ -56,8 +62,6 @@ public final class QuarantineStore {
       return whole;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot copy the database to %s: %s".formatted(copies, e), e);
-    } catch (CorruptedDataException damage) {
-      throw new UncheckedIOException(damage.getMessage(), new IOException(damage));
     }
   }
 
@@ -66,12 +70,39 @@ public final class QuarantineStore {
     Path links = Files.createDirectory(copy.resolve("snapshots"));
     Path checkpoint = copy.resolve(database.directory().getFileName());
     linkSnapshots(links);
-    database.checkpoint(checkpoint);
+    copyBothTiers(copy, checkpoint);
     linkSnapshots(links);
     Path snapshots = new RecordFolders(checkpoint).snapshots();
     Files.createDirectories(snapshots.getParent());
     DurableFiles.rename(links, snapshots);
     DurableFiles.write(copy.resolve(FORMAT_FILE), Files.readAllBytes(database.directory().resolveSibling(FORMAT_FILE)));
+  }
+
+  /** No write comes between the two. Otherwise the copy could list a segment that has been reused. */
+  private void copyBothTiers(Path copy, Path checkpoint) throws IOException {
+    Optional<Exception> failure;
+    try {
+      failure = writer.run(() -> tryToCopy(files.segments().sealAll(), copy, checkpoint)).join();
+    } catch (CompletionException e) {
+      throw new IOException(e.getCause());
+    }
+    if (failure.isPresent()) {
+      throw new IOException(failure.get().getMessage(), failure.get());
+    }
+  }
+
+  /** Returns the failure, because it must not stop the journal. */
+  private Optional<Exception> tryToCopy(List<Long> segmentFiles, Path copy, Path checkpoint) {
+    try {
+      database.checkpoint(checkpoint);
+      SegmentFolder target = new SegmentFolder(copy, false);
+      for (long number : segmentFiles) {
+        files.folder().share(number, target);
+      }
+      return Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      return Optional.of(e);
+    }
   }
 
   private void linkSnapshots(Path links) throws IOException {

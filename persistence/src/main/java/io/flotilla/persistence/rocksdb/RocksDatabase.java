@@ -83,20 +83,25 @@ final class RocksDatabase implements AutoCloseable {
    * @throws UncheckedIOException the folder cannot be used, or another process uses it
    */
   static RocksDatabase open(PersistenceSettings settings) {
-    return open(settings, Access.WRITE);
+    return open(settings, _ -> { });
+  }
+
+  /** The same with an additional check, which reads the verified database before anything is changed. It does not run for a new one. */
+  static RocksDatabase open(PersistenceSettings settings, Consumer<RocksDatabase> check) {
+    return open(settings, Access.WRITE, check);
   }
 
   /** Like {@link #open}, for a database that exists. No file is changed, and writes fail. */
   static RocksDatabase openReadOnly(PersistenceSettings settings) {
-    return open(settings, Access.READ);
+    return open(settings, Access.READ, _ -> { });
   }
 
   /** Like {@link #openReadOnly}, but finds damage only when it is read. The write-ahead log ends at its first damaged record. */
   static RocksDatabase openDamaged(PersistenceSettings settings) {
-    return open(settings, Access.READ_DAMAGED);
+    return open(settings, Access.READ_DAMAGED, _ -> { });
   }
 
-  private static RocksDatabase open(PersistenceSettings settings, Access access) {
+  private static RocksDatabase open(PersistenceSettings settings, Access access, Consumer<RocksDatabase> check) {
     boolean readOnly = access != Access.WRITE;
     Path directory = settings.directory().resolve("rocksdb");
     NativeLibrary.load(settings.directory());
@@ -108,7 +113,12 @@ final class RocksDatabase implements AutoCloseable {
       if (access == Access.READ_DAMAGED) {
         options.database().setParanoidChecks(false); // Otherwise one missing table would make all others unreadable.
       } else {
-        DatabaseCheck.verify(directory, options);
+        DatabaseCheck.verify(directory, options, (verified, handles) -> {
+          RocksDatabase borrowed = new RocksDatabase(directory, options, false, true, verified, handles);
+          try (borrowed.writeOptions) {
+            check.accept(borrowed);
+          }
+        });
       }
       List<ColumnFamilyHandle> families = new ArrayList<>();
       List<ColumnFamilyDescriptor> descriptors = List.of(
@@ -183,6 +193,19 @@ final class RocksDatabase implements AutoCloseable {
     });
   }
 
+  /** Writes a batch of its own. It is durable on return, with all earlier writes, even if {@code fsync} is off. */
+  void writeDurably(GroupSyncWriter.Operation operation) {
+    try (WriteBatch batch = new WriteBatch()) {
+      operation.addTo(batch);
+      write(batch);
+    } catch (RocksDBException e) {
+      throw failure("write", directory, e);
+    }
+    if (marks.isEmpty()) {
+      sync();
+    }
+  }
+
   /** Makes all earlier writes durable, even if {@code fsync} is off. */
   void sync() {
     using("write", () -> {
@@ -223,6 +246,12 @@ final class RocksDatabase implements AutoCloseable {
   /** The size of the records that the next flush writes, at most. */
   long unflushedBytes() {
     return using("read", () -> rocks.getLongProperty(records, "rocksdb.cur-size-all-mem-tables"));
+  }
+
+  /** The size of the records' tables and blob files. */
+  long flushedBytes() {
+    return using("read", () -> rocks.getLongProperty(records, "rocksdb.live-sst-files-size")
+        + rocks.getLongProperty(records, "rocksdb.live-blob-file-size"));
   }
 
   /** Takes the next step of a pass over the records. */

@@ -1,11 +1,9 @@
 package io.flotilla.persistence.rocksdb;
 
 import com.typesafe.config.Config;
-import io.flotilla.persistence.rocksdb.JournalStore.Append;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
@@ -13,57 +11,51 @@ import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import org.apache.pekko.serialization.Serialization;
-import org.apache.pekko.serialization.SerializationExtension;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * The journal plugin {@code flotilla.persistence.journal}. Translates between Pekko's plugin API and {@link JournalStore}. If an event cannot be
+ * The journal plugin {@code flotilla.persistence.journal}. Translates between Pekko's plugin API and {@link TieredJournal}. If an event cannot be
  * serialized, only its own write is rejected. If the database fails, the whole request fails.
  */
 public final class RocksJournal extends AsyncWriteJournal {
-  private final RocksPersistence persistence;
   private final PluginSettings settings;
   private final JournalStore store;
-  private final Serialization serialization;
+  private final TieredJournal events;
   private final ExecutionContext replays;
 
   /** Called by Pekko with the plugin's configuration block, and its path. */
   public RocksJournal(Config config, String pluginId) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
-    persistence = RocksPersistence.get(system);
+    RocksPersistence persistence = RocksPersistence.get(system);
     settings = new PluginSettings(system.settings().config(), config, pluginId);
     store = persistence.journal();
-    serialization = SerializationExtension.get(system);
+    events = persistence.events();
     replays = system.dispatchers().lookup(config.getString("replay-dispatcher"));
   }
 
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
     settings.throwIfRefused();
-    List<Append> appends = new ArrayList<>();
+    TieredJournal.Request request = events.newRequest();
     List<Optional<Exception>> results = new ArrayList<>();
     for (AtomicWrite write : writes) {
-      results.add(encode(write, appends));
+      results.add(encode(write, request));
     }
-    CompletableFuture<Void> written =
-        appends.isEmpty() ? CompletableFuture.completedFuture(null) : store.write(appends);
-    return FutureConverters.asScala(written.thenApply(_ -> results));
+    return FutureConverters.asScala(request.submit().thenApply(_ -> results));
   }
 
   /** Adds all events of a write. If one cannot be serialized, adds none and returns the reason. */
-  private Optional<Exception> encode(AtomicWrite write, List<Append> appends) {
+  private static Optional<Exception> encode(AtomicWrite write, TieredJournal.Request request) {
     try {
-      List<Append> events = new ArrayList<>();
+      List<PersistentRepr> untagged = new ArrayList<>();
       for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
         // Tags are for queries, which this journal does not offer. Pekko has no serializer for them.
-        PersistentRepr untagged = event.payload() instanceof Tagged tagged ? event.withPayload(tagged.payload()) : event;
-        events.add(new Append(event.persistenceId(), event.sequenceNr(), serialization.serialize(untagged).get()));
+        untagged.add(event.payload() instanceof Tagged tagged ? event.withPayload(tagged.payload()) : event);
       }
-      appends.addAll(events);
+      request.add(untagged);
       return Optional.empty();
     } catch (Exception e) {
       return Optional.of(e);
@@ -81,7 +73,7 @@ public final class RocksJournal extends AsyncWriteJournal {
       String persistenceId, long fromSequenceNr, long toSequenceNr, long max, Consumer<PersistentRepr> replayed) {
     settings.throwIfRefused();
     return Futures.future(() -> {
-      persistence.replay(persistenceId, fromSequenceNr, toSequenceNr, max, replayed);
+      events.replay(persistenceId, fromSequenceNr, toSequenceNr, max, replayed);
       return null;
     }, replays);
   }

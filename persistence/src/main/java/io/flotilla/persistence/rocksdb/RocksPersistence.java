@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
@@ -19,8 +18,6 @@ import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
-import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 
 /**
@@ -37,26 +34,30 @@ public final class RocksPersistence implements Extension {
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
   private final JournalStore journal;
-  private final FolderSpace space;
+  private final TieredJournal events;
+  private final JournalSpace space;
   private final RocksRecords records;
   private final SnapshotStore snapshots;
   private final DurableRecord nodeRecord;
   private final QuarantineStore quarantine;
   private final JournalArchive journalArchive = new Archive();
-  private final Serialization serialization;
   private volatile IntSupplier folderLevel = () -> Level.FIRST;
 
   private RocksPersistence(ExtendedActorSystem system) {
     PersistenceSettings settings = PersistenceSettings.from(system.settings().config());
     reserve = DiskReserve.open(settings);
     blobUse = PersistenceSettings.blobUse(system.settings().config());
-    database = RocksDatabase.open(settings);
-    system.registerOnTermination(database::close);
+    JournalFiles files = JournalFiles.open(settings, PersistenceSettings.segmentBytes(system.settings().config()),
+        PersistenceSettings.wantsDirectIo(system.settings().config()));
+    database = files.database();
+    system.registerOnTermination(files::close);
     String oldHistorySuffix = SettingsReader.of(system.settings().config()).anyText(Format1Collisions.SUFFIX_KEY);
     new Format1Conversion(database, reserve).run(oldHistorySuffix);
     writer = new GroupSyncWriter(database, system.dispatchers().lookup(WRITER_DISPATCHER));
-    journal = new JournalStore(database, writer);
-    space = new FolderSpace(database, journal, reserve);
+    journal = new JournalStore(database, writer, files.segments());
+    events = new TieredJournal(journal, files.segments(), writer, SerializationExtension.get(system),
+        () -> folderLevel.getAsInt() >= TieredJournal.LEVEL);
+    space = new JournalSpace(database, journal, events, reserve, system.dispatchers().lookup(BLOCKING_DISPATCHER));
     records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve);
     system.registerOnTermination(records::close);
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, this::lookAtDisk,
@@ -64,8 +65,7 @@ public final class RocksPersistence implements Extension {
     snapshots = new SnapshotStore(database, reserve, writer,
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
-    quarantine = new QuarantineStore(database, writer);
-    serialization = SerializationExtension.get(system);
+    quarantine = new QuarantineStore(files, writer);
   }
 
   /**
@@ -113,6 +113,7 @@ public final class RocksPersistence implements Extension {
   private void lookAtDisk() {
     reserve.look();
     records.followRoom();
+    space.tidy();
     boolean wantsBlobs = blobUse == BlobUse.ON || (blobUse == BlobUse.AUTO && folderLevel.getAsInt() >= BlobFiles.LEVEL);
     try {
       database.useBlobFiles(wantsBlobs, reserve.hasRoom());
@@ -125,10 +126,8 @@ public final class RocksPersistence implements Extension {
     folderLevel = level;
   }
 
-  /** Passes stored events to a consumer, in order. Blocks. */
-  void replay(String persistenceId, long fromSequenceNr, long toSequenceNr, long max, Consumer<PersistentRepr> replayed) {
-    journal.replay(persistenceId, fromSequenceNr, toSequenceNr, max,
-        event -> replayed.accept(serialization.deserialize(event, PersistentRepr.class).get()));
+  TieredJournal events() {
+    return events;
   }
 
   JournalStore journal() {
@@ -139,7 +138,7 @@ public final class RocksPersistence implements Extension {
     return quarantine;
   }
 
-  FolderSpace space() {
+  JournalSpace space() {
     return space;
   }
 
@@ -154,15 +153,15 @@ public final class RocksPersistence implements Extension {
   private final class Archive implements JournalArchive {
     @Override
     public List<Object> read(String persistenceId, long fromSequenceNr, long toSequenceNr) {
-      List<Object> events = new ArrayList<>();
-      replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE, event -> events.add(event.payload()));
-      return events;
+      List<Object> found = new ArrayList<>();
+      events.replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE, event -> found.add(event.payload()));
+      return found;
     }
 
     /** Holds only one event at a time. */
     @Override
     public void forEach(String persistenceId, long fromSequenceNr, long toSequenceNr, ObjLongConsumer<Object> visitor) {
-      replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE,
+      events.replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE,
           event -> visitor.accept(event.payload(), event.sequenceNr()));
     }
   }

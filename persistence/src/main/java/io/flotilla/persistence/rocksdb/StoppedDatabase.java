@@ -5,6 +5,9 @@ import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.SavedHistory;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
+import io.flotilla.persistence.segment.EventReader;
+import io.flotilla.persistence.segment.SegmentFolder;
+import io.flotilla.persistence.segment.SegmentScan;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +20,7 @@ import org.apache.pekko.persistence.serialization.Snapshot;
 import org.apache.pekko.serialization.Serialization;
 
 /**
- * The database of a stopped node, for salvaging its data. No file is changed. A node refuses a database with any damage,
+ * The database and the segments of a stopped node, for salvaging its data. No file is changed. A node refuses a database with any damage,
  * but this class still reads the records whose checksums are right. Every method throws a {@link CorruptedDataException}
  * if it needs a damaged record, and an {@link UncheckedIOException} if a file cannot be read.
  */
@@ -27,14 +30,22 @@ public final class StoppedDatabase implements AutoCloseable {
 
   private final RocksDatabase database;
   private final RocksRecords records;
+  private final SegmentScan segments;
   private final Serialization serialization;
   private final Optional<String> damage;
 
   private StoppedDatabase(RocksDatabase database, Serialization serialization, Optional<String> damage) {
+    SalvagedTier lower = new SalvagedTier(database);
+    try {
+      this.segments = SegmentScan.of(new SegmentFolder(database.directory().getParent(), false), lower);
+    } catch (RuntimeException failure) {
+      database.close();
+      throw failure;
+    }
     this.database = database;
     this.records = new RocksRecords(database.directory(), CACHE_BYTES, DiskReserve.none(database.directory()));
     this.serialization = serialization;
-    this.damage = damage;
+    this.damage = damage.or(lower::damage).or(segments::damage);
   }
 
   /** Verifies all checksums of the database in a node's data folder, and opens it. */
@@ -96,7 +107,18 @@ public final class StoppedDatabase implements AutoCloseable {
     @Override
     public void forEachEvent(Consumer<Object> events) {
       long first = latest().map(SnapshotStore.Saved::sequenceNr).orElse(0L) + 1;
-      database.scan(KeyLayout.event(id, first), KeyLayout.event(id, Long.MAX_VALUE), (key, record) -> {
+      SegmentEvents codec = new SegmentEvents(serialization);
+      try (EventReader newer = segments.read(id, first, Long.MAX_VALUE)) {
+        forEachInDatabase(first, newer.lowerTierUpTo(), events);
+        newer.forEach(event -> {
+          events.accept(codec.decode(id, event).payload());
+          return true;
+        });
+      }
+    }
+
+    private void forEachInDatabase(long first, long last, Consumer<Object> events) {
+      database.scan(KeyLayout.event(id, first), KeyLayout.event(id, last), (key, record) -> {
         byte[] event = Checksum.verify(() -> placeOf("event", key), key, record);
         events.accept(serialization.deserialize(event, PersistentRepr.class).get().payload());
         return true;

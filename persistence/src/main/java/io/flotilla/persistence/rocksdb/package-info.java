@@ -1,7 +1,8 @@
 /**
  * The journal and the snapshot store, on one RocksDB for each node. Start with {@link RocksPersistence}, which exists once in each actor system.
- * {@link RocksJournal} and {@link RocksSnapshotStore} are the Pekko plugins, and only translate. {@link JournalStore} and {@link SnapshotStore}
- * do the work. Writes go through {@link GroupSyncWriter}, which lets them share syncs. Only the content of large snapshots does not: it is added
+ * {@link RocksJournal} and {@link RocksSnapshotStore} are the Pekko plugins, and only translate. {@link TieredJournal} and {@link SnapshotStore}
+ * do the work. A node's new events go to {@linkplain io.flotilla.persistence.segment segments}, and {@link JournalStore} has all others.
+ * Writes go through {@link GroupSyncWriter}, which lets them share syncs. Only the content of large snapshots does not: it is added
  * and dropped as whole files.
  *
  * <p>{@link RocksDatabase} owns the native resources. {@link KeyLayout} defines the keys. Pekko Serialization

@@ -55,7 +55,7 @@ class BlobFilesTest {
 
   private void use(RocksDatabase opened) {
     database = opened;
-    journal = new JournalStore(database, new GroupSyncWriter(database, Runnable::run));
+    journal = new JournalStore(database, new GroupSyncWriter(database, Runnable::run), new NoSegments());
   }
 
   @AfterEach

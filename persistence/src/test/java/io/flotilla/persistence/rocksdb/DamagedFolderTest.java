@@ -152,7 +152,7 @@ class DamagedFolderTest {
       DiskReserve reserve = new DiskReserve(data.resolve("reserve"), 0, () -> Long.MAX_VALUE);
       GroupSyncWriter writer = new GroupSyncWriter(database, Runnable::run);
       records = new RocksRecords(database.directory(), 1 << 20, reserve);
-      journal = new JournalStore(database, writer);
+      journal = new JournalStore(database, writer, new NoSegments());
       snapshots = new SnapshotStore(database, reserve, writer, new SnapshotFolders(records, Runnable::run));
       nodeRecord = new NodeRecordStore(database, writer);
     }

@@ -29,7 +29,7 @@ class DeletionSpaceTest {
     try (RocksDatabase database = RocksDatabase.open(settings)) {
       database.useBlobFiles(hasBlobFiles, true);
       GroupSyncWriter writer = new GroupSyncWriter(database, Runnable::run);
-      JournalStore journal = new JournalStore(database, writer);
+      JournalStore journal = new JournalStore(database, writer, new NoSegments());
       long sequenceNr = 0;
       for (int round = 0; round < ROUNDS; round++) {
         journal.write(events(sequenceNr + 1, round)).join();

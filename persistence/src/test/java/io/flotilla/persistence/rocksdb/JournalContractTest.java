@@ -4,6 +4,7 @@ import static io.flotilla.persistence.rocksdb.JournalClient.atomically;
 import static io.flotilla.persistence.rocksdb.JournalClient.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.rocksdb.JournalClient.Replayed;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,27 +19,41 @@ import org.apache.pekko.persistence.JournalProtocol.WriteMessagesSuccessful$;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pekko's contract for journal plugins, with one test for each rule. */
+@TestInstance(Lifecycle.PER_CLASS)
 class JournalContractTest {
-  @TempDir static Path directory;
-  private static TestSystem system;
-  private static JournalClient journal;
+  Path directory;
+  private TestSystem system;
+  private JournalClient journal;
+  private String persistenceId;
 
-  private final String persistenceId = "p-" + UUID.randomUUID();
+  int level() {
+    return Level.FIRST;
+  }
+
+  @BeforeEach
+  void chooseId() {
+    persistenceId = "p-" + UUID.randomUUID();
+  }
 
   @BeforeAll
-  static void start() {
+  void start(@TempDir Path folder) {
+    directory = folder;
     system = TestSystem.start(directory);
+    RocksPersistence.get(system.system()).follow(this::level);
     journal = new JournalClient(system);
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     system.close();
   }
 

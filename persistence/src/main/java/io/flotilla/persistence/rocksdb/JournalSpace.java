@@ -1,0 +1,110 @@
+package io.flotilla.persistence.rocksdb;
+
+import io.flotilla.persistence.CompactionStep;
+import io.flotilla.persistence.DiskSpace;
+import io.flotilla.persistence.segment.SegmentLog.Aim;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Frees the space of deleted events in both tiers: in the background, and at once for a reclaim. */
+final class JournalSpace implements DiskSpace {
+  /** A smaller database is not worth a compaction. */
+  private static final long MIN_DRAINED_BYTES = 4 << 20;
+  private static final long MIN_DRAIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+  /** The pause after a compaction is this many times as long as the compaction. */
+  private static final int DRAIN_PAUSE_FACTOR = 100;
+
+  private final RocksDatabase database;
+  private final JournalStore store;
+  private final TieredJournal events;
+  private final DiskReserve reserve;
+  private final FolderSpace ofDatabase;
+  private final Executor blocking;
+  /** The store's count when the latest reclaim sealed the open segment. */
+  private long sealedDeletions = -1;
+  // Only tidy() and the work that it starts use these.
+  private CompletableFuture<?> tidying = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> draining = CompletableFuture.completedFuture(null);
+  private long drainedDeletions;
+  private long nextDrainNanos = System.nanoTime();
+
+  JournalSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserve reserve, Executor blocking) {
+    this.database = database;
+    this.store = store;
+    this.events = events;
+    this.reserve = reserve;
+    this.ofDatabase = new FolderSpace(database, store, reserve);
+    this.blocking = blocking;
+  }
+
+  @Override
+  public long spareBytes() {
+    return ofDatabase.spareBytes();
+  }
+
+  @Override
+  public void releaseReserve() {
+    ofDatabase.releaseReserve();
+  }
+
+  /** Starts the background work that is due. Call this regularly, from one thread at a time. */
+  void tidy() {
+    if (tidying.isDone()) {
+      tidying = tidySegments();
+    }
+    if (draining.isDone() && isDrainDue()) {
+      draining = CompletableFuture.runAsync(this::drain, blocking);
+    }
+  }
+
+  private CompletableFuture<CompactionStep> tidySegments() {
+    return events.tidy(reserve.hasRoom() ? Aim.SPEED : Aim.SPACE, this::roomForMoves)
+        .thenCompose(step -> step == CompactionStep.UNFINISHED ? tidySegments() : CompletableFuture.completedFuture(step));
+  }
+
+  private long roomForMoves() {
+    return reserve.spareBytes() - database.unflushedBytes();
+  }
+
+  private boolean isDrainDue() {
+    return events.usesSegments() && store.deletionsInDatabase() != drainedDeletions && System.nanoTime() - nextDrainNanos >= 0;
+  }
+
+  /** RocksDB compacts only as new data arrives. Once events bypass it, the deleted ones would keep their space for months. */
+  private void drain() {
+    long beganNanos = System.nanoTime();
+    long deletions = store.deletionsInDatabase();
+    try {
+      if (database.flushedBytes() < MIN_DRAINED_BYTES || ofDatabase.compactJournal() == CompactionStep.FINISHED) {
+        drainedDeletions = deletions;
+      }
+    } finally {
+      nextDrainNanos = System.nanoTime() + Math.max(MIN_DRAIN_PAUSE_NANOS, DRAIN_PAUSE_FACTOR * (System.nanoTime() - beganNanos));
+    }
+  }
+
+  @Override
+  public synchronized CompactionStep compactJournal() {
+    CompactionStep ofSegments = reclaimSegments();
+    if (ofSegments == CompactionStep.UNFINISHED) {
+      return ofSegments;
+    }
+    CompactionStep step = ofDatabase.compactJournal();
+    return step == CompactionStep.FINISHED ? ofSegments : step;
+  }
+
+  private CompactionStep reclaimSegments() {
+    store.flushed().join();
+    if (store.deletions() != sealedDeletions) {
+      sealedDeletions = store.deletions();
+      events.seal().join();
+    }
+    long endNanos = System.nanoTime() + CompactionPass.STEP_TIME.toNanos();
+    CompactionStep step;
+    do {
+      step = events.tidy(Aim.RECLAIM, this::roomForMoves).join();
+    } while (step == CompactionStep.UNFINISHED && System.nanoTime() - endNanos < 0);
+    return step;
+  }
+}

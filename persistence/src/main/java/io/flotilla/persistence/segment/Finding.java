@@ -1,0 +1,38 @@
+package io.flotilla.persistence.segment;
+
+/** What the start can find in the segments, and its verdict. A crash causes no finding that is {@link Verdict#REFUSE}d. */
+enum Finding {
+  MISSING_FILE(Verdict.REFUSE, "the file is missing"),
+  SHORT_FILE(Verdict.REFUSE, "the file ends at byte %d, before writes that were durable"),
+  /** Also a file with another salt, whose first frame does not fit. */
+  BAD_FRAME_IN_SEALED_SEGMENT(Verdict.REFUSE, "the frame at byte %d is damaged"),
+  BAD_FRAME_BEFORE_MARK(Verdict.REFUSE, "the frame at byte %d was written completely, but is damaged"),
+  /** Frames of the same sync prove nothing, because the disk may write them in any order. */
+  BAD_FRAME_BEFORE_LATER_SYNC(Verdict.REFUSE, "the frame at byte %d is damaged, and later writes follow it"),
+  MISSING_PREDECESSOR(Verdict.REFUSE, "the frame at byte %d follows an event that is neither stored nor deleted"),
+  /** The database is an older copy. The segments that it does not list would be deleted. */
+  MARK_OF_UNLISTED_SEGMENT(Verdict.REFUSE, "the folder has later segments than the database lists"),
+
+  /** Zeros, half a frame, or an earlier use of the file. The segment is sealed before it. */
+  BYTES_AFTER_LAST_FRAME(Verdict.IGNORE, "the segment ends at byte %d"),
+  BAD_MARK(Verdict.IGNORE, "the mark is damaged"),
+  /** A deleted event, or one whose move was interrupted. The lower tier decides. */
+  FRAME_BELOW_FLOOR(Verdict.IGNORE, "the frame at byte %d is outdated"),
+  /** After a failed sync, the page cache may have frames that the disk lacks, and no later sync would write them. */
+  FRAMES_AFTER_MARK(Verdict.WRITE_AGAIN, "the frames from byte %d on may not be durable"),
+  UNLISTED_FILE(Verdict.DELETE, "the file is a spare");
+
+  enum Verdict { REFUSE, IGNORE, WRITE_AGAIN, DELETE }
+
+  final Verdict verdict;
+  private final String text;
+
+  Finding(Verdict verdict, String text) {
+    this.verdict = verdict;
+    this.text = text;
+  }
+
+  String describe(long offset) {
+    return text.replace("%d", Long.toString(offset));
+  }
+}

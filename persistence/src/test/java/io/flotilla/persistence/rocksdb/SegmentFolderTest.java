@@ -1,0 +1,129 @@
+package io.flotilla.persistence.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.persistence.segment.SegmentLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Segments in a real data folder, with a real database below them. */
+class SegmentFolderTest {
+  private static final int EVENT_BYTES = 10_000;
+
+  @TempDir
+  private Path root;
+  private Path data;
+  private TestSystem system;
+  private JournalClient journal;
+  private RocksPersistence persistence;
+
+  @BeforeEach
+  void start() {
+    data = root.resolve("data");
+    system = TestSystem.start(data, "flotilla.persistence.segment-size = 64 KiB");
+    journal = new JournalClient(system);
+    persistence = RocksPersistence.get(system.system());
+  }
+
+  @AfterEach
+  void stop() {
+    system.close();
+  }
+
+  private void useSegments() {
+    persistence.follow(() -> TieredJournal.LEVEL);
+  }
+
+  private void write(String id, long first, long last) {
+    for (long number = first; number <= last; number++) {
+      journal.write(JournalClient.atomically(JournalClient.event(id, number, Contents.random(EVENT_BYTES, number))));
+    }
+  }
+
+  private List<Object> salvage(Path folder, String id, boolean isDamaged) {
+    List<Object> events = new ArrayList<>();
+    try (StoppedDatabase stopped = StoppedDatabase.open(folder, SerializationExtension.get(system.system()))) {
+      assertThat(stopped.damage().isPresent()).isEqualTo(isDamaged);
+      stopped.historyOf(id).forEachEvent(events::add);
+    }
+    return events;
+  }
+
+  @Test
+  void aDamagedSegmentStopsTheStartAndTheSalvageReadsTheRest() throws IOException {
+    write("a", 1, 2);
+    useSegments();
+    write("a", 3, 20);
+    write("b", 1, 20);
+    Path copy = Folders.crashImage(data, root.resolve("copy"));
+    Path second = copy.resolve("journal/00000002.segment");
+    Folders.change(second, bytes -> Folders.flip(bytes, EVENT_BYTES + 1000));
+    Map<String, Long> before = Folders.contents(copy);
+
+    assertThatThrownBy(() -> JournalFiles.open(new PersistenceSettings(copy, true, 1 << 20, 0), 64 << 10, true))
+        .isInstanceOf(CorruptedDataException.class).hasMessageContaining(second.toString());
+    assertThat(salvage(copy, "a", true)).hasSize(2 + 6 + 1);
+    assertThat(salvage(copy, "b", true)).hasSize(20);
+    assertThat(Folders.contents(copy)).isEqualTo(before);
+  }
+
+  @Test
+  void aQuarantinedCopyStaysWholeWhileTheFilesAreReused() throws IOException {
+    Files.writeString(data.resolve("FORMAT"), "");
+    write("a", 1, 2);
+    useSegments();
+    write("a", 3, 20);
+
+    Path copy = persistence.quarantine().copy(Instant.EPOCH);
+    Map<String, Long> before = Folders.contents(copy);
+    for (long round = 1; round <= 3; round++) {
+      journal.deleteUpTo("a", 20 * round);
+      persistence.events().tidy(SegmentLog.Aim.SPEED, () -> Long.MAX_VALUE).join();
+      write("a", 20 * round + 1, 20 * round + 20);
+    }
+
+    assertThat(Folders.contents(copy)).isEqualTo(before);
+    assertThat(salvage(copy, "a", false)).hasSize(20);
+  }
+
+  @Test
+  void oldEventsLeaveTheDiskAlthoughNothingNewReachesTheDatabase() {
+    write("a", 1, 1000);
+    useSegments();
+    write("a", 1001, 1001);
+
+    journal.deleteUpTo("a", 1000);
+
+    system.probe().awaitCond(Duration.ofMinutes(1), () -> Folders.sizeBytes(data) < 500 * EVENT_BYTES);
+    assertThat(journal.replay("a").events()).hasSize(1);
+  }
+
+  @Test
+  void aSecondWriterOfAnIdFailsAloneAndOtherFilesStay() throws IOException {
+    Path notes = Files.writeString(Files.createDirectory(data.resolve("journal")).resolve("1.segment"), "mine");
+    useSegments();
+    journal.write("a", 1, 3);
+
+    assertThat(journal.write("a", 3, 3).getLast()).isInstanceOf(WriteMessageFailure.class);
+    journal.write("a", 4, 4);
+    stop();
+    start();
+
+    assertThat(journal.replay("a").payloads()).containsExactly("a-1", "a-2", "a-3", "a-4");
+    assertThat(notes).hasContent("mine");
+  }
+}
