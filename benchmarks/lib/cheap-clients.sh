@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Measures two systems of three servers each with clients that need little CPU time: h2load and zookeeper-load.c.
 # A script sources this file after rounds.sh, sets ROUNDS, WARM_UP and DURATION, and defines these functions. A protocol is etcd, zookeeper or rest.
+#   start_system SYSTEM              starts its three servers, with new data
+#   stop_system SYSTEM               ends them, and deletes their data
 #   pid_of SYSTEM NUMBER             the process of a server, whose number is 1, 2 or 3
 #   port_of SYSTEM NUMBER PROTOCOL   its port on 127.0.0.1
 #   await_leader SYSTEM PROTOCOL     the number of the server that leads the protocol's data
@@ -119,29 +121,29 @@ measure_load() { # load, system
 }
 
 # The loads take turns of a second, so that the JIT compilers see all of them.
-warm_up() { # system, other system, loads
-  local loads=("${@:3}") protocol system second load leader
-  for protocol in $(printf '%s\n' "${loads[@]%%-*}" | sort -u); do
-    for system in "$1" "$2"; do prepare_loads "$system" "$protocol"; done
-  done
-  say "warming up each system for $WARM_UP s"
-  for second in $(seq "$WARM_UP"); do
+warm_up() { # system, loads
+  local loads=("${@:2}") seconds=$WARM_UP protocol second load leader
+  for protocol in $(printf '%s\n' "${loads[@]%%-*}" | sort -u); do prepare_loads "$1" "$protocol"; done
+  [ "$1" != etcd ] || seconds=${#loads[@]} # It has no JIT compiler.
+  say "warming up $1 for $seconds s"
+  for second in $(seq "$seconds"); do
     load=${loads[second % ${#loads[@]}]}
-    for system in "$1" "$2"; do
-      leader=$(await_leader "$system" "${load%%-*}")
-      run_load "$load" "$system" "$leader" 1 > /dev/null
-    done
+    leader=$(await_leader "$1" "${load%%-*}")
+    run_load "$load" "$1" "$leader" 1 > /dev/null
   done
 }
 
+# One system runs at a time, because idle servers take CPU time too.
 compare_loads() { # system, other system, loads
   local round load system
-  warm_up "$@"
-  for round in $(seq "$ROUNDS"); do
-    say "round $round of $ROUNDS"
-    for load in "${@:3}"; do
-      for system in $(in_turn "$round" "$1" "$2"); do measure_load "$load" "$system"; done
+  for system in "$2" "$1"; do
+    start_system "$system"
+    warm_up "$system" "${@:3}"
+    for round in $(seq "$ROUNDS"); do
+      say "round $round of $ROUNDS"
+      for load in "${@:3}"; do measure_load "$load" "$system"; done
     done
+    stop_system "$system"
   done
   comparison_head "per second" "$1" "$2" "µs of CPU time for each: $1" "$2"
   for load in "${@:3}"; do

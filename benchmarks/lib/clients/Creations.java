@@ -2,29 +2,22 @@ import module java.base;
 import module java.net.http;
 
 /**
- * Creates ConfigMaps in two Kubernetes, and prints each system's rate in each round. Arguments: the servers' certificate, a token, the URLs
- * of the API servers on Flotilla and on etcd, the rounds, the seconds of the warm-up and of a round, and the bytes of a map's random text.
+ * Creates ConfigMaps in Kubernetes, and prints the rate of each round. Arguments: the API server's certificate, a token, its URL, the
+ * rounds, the seconds of the warm-up and of a round, and the bytes of a map's random text.
  */
 final class Creations {
   private static final int OUTSTANDING = 32;
-  private static final List<String> SYSTEMS = List.of("flotilla", "etcd");
   private static final String MAP = "{\"metadata\":{\"name\":\"map-%d\"},\"data\":{\"text\":\"%s\"}}";
   private static final AtomicLong NAMES = new AtomicLong();
 
   static void main(String[] args) throws Exception {
-    Map<String, String> urls = Map.of("flotilla", args[2], "etcd", args[3]);
-    Duration warmUp = Duration.ofSeconds(Long.parseLong(args[5]));
-    Duration duration = Duration.ofSeconds(Long.parseLong(args[6]));
-    int textBytes = Integer.parseInt(args[7]);
+    Duration warmUp = Duration.ofSeconds(Long.parseLong(args[4]));
+    Duration duration = Duration.ofSeconds(Long.parseLong(args[5]));
+    int textBytes = Integer.parseInt(args[6]);
     try (HttpClient http = HttpClient.newBuilder().sslContext(trusting(Path.of(args[0]))).build()) {
-      for (String system : SYSTEMS) {
-        Outstanding.rate(OUTSTANDING, warmUp, () -> create(http, urls.get(system), args[1], textBytes));
-      }
-      for (int round = 0; round < Integer.parseInt(args[4]); round++) {
-        for (String system : round % 2 == 0 ? SYSTEMS : SYSTEMS.reversed()) {
-          double rate = Outstanding.rate(OUTSTANDING, duration, () -> create(http, urls.get(system), args[1], textBytes));
-          System.out.printf(Locale.ROOT, "%s %.1f%n", system, rate);
-        }
+      Outstanding.rate(OUTSTANDING, warmUp, () -> create(http, args[2], args[1], textBytes));
+      for (int round = 0; round < Integer.parseInt(args[3]); round++) {
+        System.out.printf(Locale.ROOT, "%.1f%n", Outstanding.rate(OUTSTANDING, duration, () -> create(http, args[2], args[1], textBytes)));
       }
     }
   }
