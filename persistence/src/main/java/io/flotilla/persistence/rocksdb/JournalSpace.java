@@ -20,14 +20,18 @@ final class JournalSpace implements DiskSpace {
   private final TieredJournal events;
   private final DiskReserve reserve;
   private final FolderSpace ofDatabase;
+  /** It has a pass of its own. A reclaim that continued a paused one would miss the keys that were deleted meanwhile. */
+  private final FolderSpace ofDrain;
   private final Executor blocking;
   /** The store's count when the latest reclaim sealed the open segment. */
   private long sealedDeletions = -1;
   // Only tidy() and the work that it starts use these.
   private CompletableFuture<?> tidying = CompletableFuture.completedFuture(null);
   private CompletableFuture<?> draining = CompletableFuture.completedFuture(null);
-  private long drainedDeletions;
-  private long nextDrainNanos = System.nanoTime();
+  /** The count when the latest pass began. The first pass is for the deletions before the start. */
+  private long drainedDeletions = -1;
+  private boolean isPassFinished = true;
+  private long nextDrainNanos = System.nanoTime() + MIN_DRAIN_PAUSE_NANOS;
 
   JournalSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserve reserve, Executor blocking) {
     this.database = database;
@@ -35,6 +39,7 @@ final class JournalSpace implements DiskSpace {
     this.events = events;
     this.reserve = reserve;
     this.ofDatabase = new FolderSpace(database, store, reserve);
+    this.ofDrain = new FolderSpace(database, store, reserve);
     this.blocking = blocking;
   }
 
@@ -68,17 +73,18 @@ final class JournalSpace implements DiskSpace {
   }
 
   private boolean isDrainDue() {
-    return events.usesSegments() && store.deletionsInDatabase() != drainedDeletions && System.nanoTime() - nextDrainNanos >= 0;
+    boolean hasGarbage = !isPassFinished || store.deletionsInDatabase() != drainedDeletions;
+    return events.usesSegments() && hasGarbage && System.nanoTime() - nextDrainNanos >= 0;
   }
 
   /** RocksDB compacts only as new data arrives. Once events bypass it, the deleted ones would keep their space for months. */
-  private void drain() {
+  private synchronized void drain() {
     long beganNanos = System.nanoTime();
-    long deletions = store.deletionsInDatabase();
+    if (isPassFinished) {
+      drainedDeletions = store.deletionsInDatabase();
+    }
     try {
-      if (database.flushedBytes() < MIN_DRAINED_BYTES || ofDatabase.compactJournal() == CompactionStep.FINISHED) {
-        drainedDeletions = deletions;
-      }
+      isPassFinished = database.flushedBytes() < MIN_DRAINED_BYTES || ofDrain.compactJournal() == CompactionStep.FINISHED;
     } finally {
       nextDrainNanos = System.nanoTime() + Math.max(MIN_DRAIN_PAUSE_NANOS, DRAIN_PAUSE_FACTOR * (System.nanoTime() - beganNanos));
     }

@@ -3,6 +3,7 @@ package io.flotilla.persistence.rocksdb;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.os.PrivateFolders;
 import io.flotilla.persistence.DurableRecord;
+import io.flotilla.persistence.segment.PinnedFiles;
 import io.flotilla.persistence.segment.SegmentFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,13 +15,15 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** What a node stores for its quarantined replicas: their marks, and copies of the database. Methods block. */
 public final class QuarantineStore {
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final String FORMAT_FILE = "FORMAT";
+
+  private record Checkpointed(PinnedFiles segments, CompletableFuture<Void> database) {}
 
   private final RocksDatabase database;
   private final JournalFiles files;
@@ -61,7 +64,17 @@ public final class QuarantineStore {
       DurableFiles.rename(partial, whole);
       return whole;
     } catch (IOException e) {
+      discard(partial, e);
       throw new UncheckedIOException("Cannot copy the database to %s: %s".formatted(copies, e), e);
+    }
+  }
+
+  /** The copy may have filled the disk. */
+  private static void discard(Path partial, IOException failure) {
+    try {
+      RecordFolders.deleteTree(partial);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
     }
   }
 
@@ -78,31 +91,23 @@ public final class QuarantineStore {
     DurableFiles.write(copy.resolve(FORMAT_FILE), Files.readAllBytes(database.directory().resolveSibling(FORMAT_FILE)));
   }
 
-  /** No write comes between the two. Otherwise the copy could list a segment that has been reused. */
   private void copyBothTiers(Path copy, Path checkpoint) throws IOException {
-    Optional<Exception> failure;
     try {
-      failure = writer.run(() -> tryToCopy(files.segments().sealAll(), copy, checkpoint)).join();
+      Checkpointed made = writer.run(() -> checkpointWithSegments(checkpoint)).join();
+      try (PinnedFiles segments = made.segments) {
+        made.database.join();
+        for (long number : segments.numbers()) {
+          files.folder().share(number, new SegmentFolder(copy, false));
+        }
+      }
     } catch (CompletionException e) {
-      throw new IOException(e.getCause());
-    }
-    if (failure.isPresent()) {
-      throw new IOException(failure.get().getMessage(), failure.get());
+      throw new IOException(e.getCause().getMessage(), e.getCause());
     }
   }
 
-  /** Returns the failure, because it must not stop the journal. */
-  private Optional<Exception> tryToCopy(List<Long> segmentFiles, Path copy, Path checkpoint) {
-    try {
-      database.checkpoint(checkpoint);
-      SegmentFolder target = new SegmentFolder(copy, false);
-      for (long number : segmentFiles) {
-        files.folder().share(number, target);
-      }
-      return Optional.empty();
-    } catch (IOException | RuntimeException e) {
-      return Optional.of(e);
-    }
+  /** Runs between two writes. Otherwise the copy could list a segment that has been reused. Its failure must not stop the journal. */
+  private Checkpointed checkpointWithSegments(Path checkpoint) {
+    return new Checkpointed(files.segments().pinAll(), CompletableFuture.runAsync(() -> database.checkpoint(checkpoint), Runnable::run));
   }
 
   private void linkSnapshots(Path links) throws IOException {

@@ -29,7 +29,7 @@ final class SalvagedTier implements LowerTier {
 
   @Override
   public long floorOf(String persistenceId) {
-    return readOr(() -> tier.floorOf(persistenceId), 0L);
+    return Math.max(readOr(() -> tier.lastSequenceNr(persistenceId), 0L), readOr(() -> tier.deletion(persistenceId).upToSequenceNr(), 0L));
   }
 
   private <T> T readOr(Supplier<T> read, T absent) {

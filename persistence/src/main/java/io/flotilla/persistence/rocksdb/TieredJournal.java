@@ -80,7 +80,10 @@ final class TieredJournal {
 
   /** Lets {@link #tidy} reach the events that have been written so far. */
   CompletableFuture<?> seal() {
-    return writer.run(segments::sealAll);
+    return writer.run(() -> {
+      segments.seal();
+      return segments;
+    });
   }
 
   private final class ToSegments implements Request {

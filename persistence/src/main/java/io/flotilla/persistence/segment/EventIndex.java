@@ -88,7 +88,7 @@ final class EventIndex {
     return new Section(persistenceId, history.floor, pinned);
   }
 
-  /** The first stretches of each id that begins in this segment, until they have {@code minBytes}. */
+  /** The first stretches of each id that begins in this segment, until they span {@code minBytes}. */
   synchronized List<Section> beginningsIn(Segment segment, long minBytes) {
     List<Section> sections = new ArrayList<>();
     long bytes = 0;
@@ -97,7 +97,7 @@ final class EventIndex {
       List<Stretch> taken = new ArrayList<>();
       while (bytes < minBytes && taken.size() < all.size() && all.get(taken.size()).segment() == segment) {
         taken.add(all.get(taken.size()));
-        bytes += taken.getLast().ownBytes();
+        bytes += taken.getLast().end() - taken.getLast().start();
       }
       if (!taken.isEmpty()) {
         sections.add(new Section(entry.getKey(), entry.getValue().floor, taken));

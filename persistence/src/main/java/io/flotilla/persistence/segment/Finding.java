@@ -3,6 +3,7 @@ package io.flotilla.persistence.segment;
 /** What the start can find in the segments, and its verdict. A crash causes no finding that is {@link Verdict#REFUSE}d. */
 enum Finding {
   MISSING_FILE(Verdict.REFUSE, "the file is missing"),
+  UNREADABLE_FILE(Verdict.REFUSE, "the file cannot be read"),
   SHORT_FILE(Verdict.REFUSE, "the file ends at byte %d, before writes that were durable"),
   /** Also a file with another salt, whose first frame does not fit. */
   BAD_FRAME_IN_SEALED_SEGMENT(Verdict.REFUSE, "the frame at byte %d is damaged"),

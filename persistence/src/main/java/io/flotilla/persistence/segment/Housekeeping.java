@@ -1,7 +1,7 @@
 package io.flotilla.persistence.segment;
 
 import io.flotilla.persistence.CompactionStep;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -34,8 +34,8 @@ final class Housekeeping {
   }
 
   /** See {@link SegmentLog#tidy}. */
-  CompactionStep step(SegmentLog.Aim aim, LongSupplier roomBytes) throws IOException {
-    boolean _ = segments.maybeDropDead();
+  CompactionStep step(SegmentLog.Aim aim, LongSupplier roomBytes) {
+    segments.dropDead();
     segments.release(aim == SegmentLog.Aim.SPEED);
     List<Segment> listed = segments.listed();
     if (listed.isEmpty() || listed.getFirst().isOpen() || !isMoveDue(listed, aim)) {
@@ -46,8 +46,7 @@ final class Housekeeping {
     if (roomBytes.getAsLong() < 2 * bytes) { // The lower tier writes them to its log, and then to a table.
       return CompactionStep.LACKED_ROOM;
     }
-    move(sections);
-    return CompactionStep.UNFINISHED;
+    return maybeMove(sections) ? CompactionStep.UNFINISHED : CompactionStep.FINISHED;
   }
 
   /** A busy group deletes its events before any of these holds, so they are written only once. */
@@ -66,14 +65,20 @@ final class Housekeeping {
   }
 
   /** The floor excludes deleted events. Otherwise they would return, because the lower tier never deletes a range twice. */
-  private void move(List<EventIndex.Section> sections) {
+  private boolean maybeMove(List<EventIndex.Section> sections) {
     List<EventWrite> writes = new ArrayList<>();
     for (EventIndex.Section section : sections) {
       List<SerializedEvent> events = new ArrayList<>();
-      new EventReader(files, section, 1, Long.MAX_VALUE).forEach(events::add);
+      try {
+        new EventReader(files, section, 1, Long.MAX_VALUE).forEach(events::add);
+      } catch (UncheckedIOException failure) { // Such as the open-file limit. Nothing was changed, so a later step tries again.
+        segments.warn(failure);
+        return false;
+      }
       writes.add(new EventWrite(section.persistenceId(), events));
     }
     lower.take(writes);
     writes.forEach(write -> index.forgetUpTo(write.persistenceId(), write.lastSequenceNr()));
+    return true;
   }
 }

@@ -51,8 +51,8 @@ public interface SegmentFiles {
   /** Does not sync. A failure is only logged, because an older mark is still true. */
   void writeMark(byte[] mark);
 
-  /** Deletes all segments and the mark. */
-  void deleteAll() throws IOException;
+  /** Moves all segments and the mark out of the way, without deleting them. */
+  void setAside() throws IOException;
 
   /** Closes the mark's file. */
   void close();

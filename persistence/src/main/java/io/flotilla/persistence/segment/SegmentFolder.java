@@ -144,7 +144,7 @@ public final class SegmentFolder implements SegmentFiles {
     return !countsLinks || (Integer) Files.getAttribute(pathOf(number), "unix:nlink") > 1;
   }
 
-  /** Gives another data folder a sealed file: as a hard link, or as a copy if that fails. The caller syncs it. */
+  /** Gives another data folder a sealed file: as a hard link, or as a copy if that fails. Blocks, and does not sync. */
   public void share(long number, SegmentFolder other) throws IOException {
     PrivateFolders.create(other.folder);
     try {
@@ -183,13 +183,16 @@ public final class SegmentFolder implements SegmentFiles {
   }
 
   @Override
-  public void deleteAll() throws IOException {
-    for (long number : numbers()) {
-      delete(number);
+  public void setAside() throws IOException {
+    List<Path> left = Stream.concat(numbers().stream().map(this::pathOf), Stream.of(markFile)).filter(Files::isRegularFile).toList();
+    if (left.isEmpty()) {
+      return;
     }
-    if (Files.isRegularFile(markFile)) {
-      Files.delete(markFile);
+    Path aside = Files.createTempDirectory(folder, "of-another-database-");
+    for (Path file : left) {
+      DurableFiles.rename(file, aside.resolve(file.getFileName()));
     }
+    LOG.warn("The database lists none of the segments in {}. They are now in {}. Delete that folder unless the former database returns", folder, aside);
   }
 
   @Override

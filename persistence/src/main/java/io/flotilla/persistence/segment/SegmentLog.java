@@ -71,12 +71,12 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
     scan.throwIfDamaged();
     SegmentLog log = new SegmentLog(scan, lower, settings, random);
     return log.change(() -> {
+      for (long number : scan.unlistedFiles) {
+        scan.files.delete(number);
+      }
       if (scan.tail.isPresent()) {
         log.writeAgain(scan.tail.get());
         log.sealAndList();
-      }
-      for (long number : scan.unlistedFiles) {
-        scan.files.delete(number);
       }
       return log;
     });
@@ -116,9 +116,9 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
     if (writer.isPresent() && (long) writer.get().end() + Frame.lengthOf(write) <= settings.segmentBytes()) {
       return writer.get();
     }
-    seal();
+    closeWriter();
     if (!isInUse) {
-      files.deleteAll(); // They are left of a database that was lost, or of a first write that was interrupted.
+      files.setAside(); // They are left of a database that was lost, or of a first write that was interrupted.
     }
     Segment begun = segments.begin();
     isInUse = true;
@@ -131,8 +131,8 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
     return writer.get();
   }
 
-  /** Even without {@code fsync}, a listed length must be on the disk. */
-  private void seal() throws IOException {
+  /** Seals its segment. Even without {@code fsync}, a listed length must be on the disk. */
+  private void closeWriter() throws IOException {
     if (writer.isPresent()) {
       try (SegmentWriter open = writer.get()) {
         writer = Optional.empty();
@@ -144,7 +144,7 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
 
   private void sealAndList() throws IOException {
     if (writer.isPresent()) {
-      seal();
+      closeWriter();
       segments.saveList();
     }
   }
@@ -197,12 +197,18 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
     return change(() -> housekeeping.step(aim, roomBytes));
   }
 
-  /** Seals the open segment, and returns the numbers of all listed files. No write changes these files while they are listed. */
-  public List<Long> sealAll() {
-    return change(() -> {
+  /** Seals the open segment. The next write begins another one. */
+  public void seal() {
+    change(() -> {
       sealAndList();
-      return segments.listed().stream().map(segment -> segment.fileNumber).toList();
+      return this;
     });
+  }
+
+  /** Seals the open segment, and keeps the files of all listed ones unchanged until the result is closed. */
+  public synchronized PinnedFiles pinAll() {
+    seal();
+    return new PinnedFiles(segments.listed());
   }
 
   /** Seals the open segment, so that the next start finds damage to any of its frames. Call it before the lower tier is closed. */
@@ -210,10 +216,11 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
   public synchronized void close() {
     try {
       if (isUsable) {
-        List<Long> _ = sealAll();
+        seal();
       }
     } finally {
       isUsable = false;
+      segments.release(false); // After a write has failed on a full disk, the next start needs their room.
       files.close();
     }
   }

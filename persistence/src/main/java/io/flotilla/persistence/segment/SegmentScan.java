@@ -42,12 +42,12 @@ public final class SegmentScan {
   /**
    * Scans the segments that the lower tier lists.
    *
-   * @throws UncheckedIOException a file cannot be read
+   * @throws UncheckedIOException the folder cannot be read
    */
   public static SegmentScan of(SegmentFiles files, LowerTier lower) {
     SegmentScan scan = new SegmentScan(files, lower.segmentList());
     try {
-      // Without a list, any files are another database's. They stay until the first write, because it may only be unmounted.
+      // Without a list, any files are another database's. They stay in place until the first write, because it may only be unmounted.
       if (scan.list.isPresent()) {
         scan.new Pass(lower).run(scan.list.get());
       }
@@ -74,9 +74,13 @@ public final class SegmentScan {
   }
 
   private void report(Finding finding, long fileNumber, long offset) {
+    report(finding, fileNumber, offset, "");
+  }
+
+  private void report(Finding finding, long fileNumber, long offset, String detail) {
     findings.add(finding);
     if (finding.verdict == Finding.Verdict.REFUSE && damage.isEmpty()) {
-      damage = Optional.of("Corrupted data in %s: %s".formatted(files.placeOf(fileNumber), finding.describe(offset)));
+      damage = Optional.of("Corrupted data in %s: %s%s".formatted(files.placeOf(fileNumber), finding.describe(offset), detail));
     }
   }
 
@@ -117,13 +121,18 @@ public final class SegmentScan {
       markedBytes = mark.begunCount() == begunCount ? mark.syncedBytes() : 0;
     }
 
-    private void scan(Segment segment) throws IOException {
+    private void scan(Segment segment) {
       segments.add(segment);
       int durableBytes = segment.sealedBytes.orElse(markedBytes);
       if (segment.fileBytes < durableBytes) {
         report(Finding.SHORT_FILE, segment.fileNumber, segment.fileBytes);
       }
-      load(segment, (int) Math.min(segment.fileBytes, segment.sealedBytes.orElse(MAX_READ_BYTES)));
+      try {
+        load(segment, (int) Math.min(segment.fileBytes, segment.sealedBytes.orElse(MAX_READ_BYTES)));
+      } catch (IOException failure) {
+        report(Finding.UNREADABLE_FILE, segment.fileNumber, 0, " (%s)".formatted(failure.getMessage()));
+        return;
+      }
       int end = indexFrames(segment, 0);
       while (isDamagedAt(end, segment, durableBytes)) {
         int next = nextFrameAfter(end, segment);

@@ -7,9 +7,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The life of the files: a segment is begun, sealed and dropped, and its file is then a spare. Not thread-safe. */
 final class Segments {
+  private static final Logger LOG = LoggerFactory.getLogger(Segments.class);
   /** A group deletes about 64 MiB of log at a time, which are eight segments of the default size. */
   private static final int MAX_SPARES = 12;
 
@@ -22,6 +25,7 @@ final class Segments {
   private final List<Segment> dropped = new ArrayList<>();
   private final Deque<Segment> spares = new ArrayDeque<>();
   private long begunCount;
+  private long warnedAtCount = -1;
 
   Segments(SegmentScan scan, LowerTier lower, RandomGenerator random, int segmentBytes) {
     this.files = scan.files;
@@ -67,32 +71,48 @@ final class Segments {
     lower.save(new SegmentList(begunCount, listed.stream().map(Segment::entry).toList()));
   }
 
-  /** Unlists the sealed segments without live events. Returns false if there are none. */
-  boolean maybeDropDead() {
+  /** Unlists the sealed segments without live events. */
+  void dropDead() {
     List<Segment> dead = listed.stream().filter(segment -> !segment.isOpen() && segment.liveBytes == 0).toList();
-    if (dead.isEmpty()) {
-      return false;
+    if (!dead.isEmpty()) {
+      listed.removeAll(dead);
+      saveList();
+      dropped.addAll(dead);
     }
-    listed.removeAll(dead);
-    saveList();
-    dropped.addAll(dead);
-    return true;
   }
 
-  /** Reuses or deletes the dropped files that no reader needs. */
-  void release(boolean keepsSpares) throws IOException {
+  /** Reuses or deletes the dropped files that no reader needs. After a failure, the next call tries again. */
+  void release(boolean keepsSpares) {
+    if (!keepsSpares) {
+      dropped.addAll(spares);
+      spares.clear();
+    }
     for (Segment segment : List.copyOf(dropped)) {
-      if (segment.pins.get() == 0) {
+      if (segment.pins.get() == 0 && maybeRelease(segment, keepsSpares && spares.size() < MAX_SPARES)) {
         dropped.remove(segment);
-        if (keepsSpares && spares.size() < MAX_SPARES && isReusable(segment)) {
-          spares.add(segment);
-        } else {
-          files.delete(segment.fileNumber);
-        }
       }
     }
-    while (!keepsSpares && !spares.isEmpty()) {
-      files.delete(spares.removeFirst().fileNumber);
+  }
+
+  private boolean maybeRelease(Segment segment, boolean isSpareWanted) {
+    try {
+      if (isSpareWanted && isReusable(segment)) {
+        spares.add(segment);
+      } else {
+        files.delete(segment.fileNumber);
+      }
+      return true;
+    } catch (IOException failure) {
+      warn(failure);
+      return false;
+    }
+  }
+
+  /** Once for each segment, because the work is tried several times per second. */
+  void warn(Exception failure) {
+    if (warnedAtCount != begunCount) {
+      warnedAtCount = begunCount;
+      LOG.warn("Cannot free the space of deleted events, and will try again: {}", failure.toString());
     }
   }
 

@@ -113,6 +113,23 @@ class SegmentFolderTest {
   }
 
   @Test
+  void theSegmentsOfALostDatabaseAreSetAsideAtTheFirstWrite() throws IOException {
+    useSegments();
+    write("a", 1, 20);
+    stop();
+    Map<String, Long> before = Folders.contents(data.resolve("journal"));
+    Files.move(data.resolve("rocksdb"), root.resolve("unmounted"));
+
+    start();
+    useSegments();
+    assertThat(journal.replay("a").events()).isEmpty();
+    assertThat(Folders.contents(data.resolve("journal"))).isEqualTo(before);
+
+    write("b", 1, 1);
+    assertThat(Folders.contents(data.resolve("journal")).values()).containsAll(before.values());
+  }
+
+  @Test
   void aSecondWriterOfAnIdFailsAloneAndOtherFilesStay() throws IOException {
     Path notes = Files.writeString(Files.createDirectory(data.resolve("journal")).resolve("1.segment"), "mine");
     useSegments();

@@ -43,7 +43,11 @@ final class FakeFiles implements SegmentFiles {
   byte[] mark = new byte[0];
   /** The next sync fails, and forgets the unsynced sectors as Linux does. They stay in the cache. */
   boolean failsSync;
+  /** Longer writes fail after their first block. */
+  boolean failsWrite;
   long writtenBytes;
+  /** Reads and deletions of these fail. */
+  final Set<Long> broken = new HashSet<>();
   private final Map<Long, File> durableNames = new TreeMap<>();
   private final List<byte[]> olderMarks = new ArrayList<>();
   private final Power power;
@@ -126,14 +130,19 @@ final class FakeFiles implements SegmentFiles {
     File file = fileOf(number);
     return new Output() {
       @Override
-      public void write(ByteBuffer blocks, long position) {
+      public void write(ByteBuffer blocks, long position) throws IOException {
         power.step();
+        boolean isCut = failsWrite && blocks.remaining() > BLOCK_BYTES;
+        blocks.limit(isCut ? BLOCK_BYTES : blocks.limit());
         assertThat(position % BLOCK_BYTES + blocks.remaining() % BLOCK_BYTES + blocks.alignmentOffset(0, BLOCK_BYTES)).isZero();
         writtenBytes += blocks.remaining();
         file.cached = Arrays.copyOf(file.cached, Math.max(file.cached.length, (int) position + blocks.remaining()));
         for (int next = (int) position; blocks.hasRemaining(); next += SECTOR_BYTES) {
           blocks.get(file.cached, next, SECTOR_BYTES);
           file.unsynced.add(new Sector(next, Arrays.copyOfRange(file.cached, next, next + SECTOR_BYTES)));
+        }
+        if (isCut) {
+          throw new IOException("Input/output error");
         }
       }
 
@@ -158,6 +167,7 @@ final class FakeFiles implements SegmentFiles {
 
   @Override
   public void read(long number, boolean isOpen, int position, byte[] into, int length) throws IOException {
+    throwIfBroken(number);
     if (position + length > sizeOf(number)) {
       throw new EOFException();
     }
@@ -170,9 +180,16 @@ final class FakeFiles implements SegmentFiles {
   }
 
   @Override
-  public void delete(long number) {
+  public void delete(long number) throws IOException {
     power.step();
+    throwIfBroken(number);
     files.remove(number);
+  }
+
+  private void throwIfBroken(long number) throws IOException {
+    if (broken.contains(number)) {
+      throw new IOException("Input/output error");
+    }
   }
 
   @Override
@@ -188,8 +205,9 @@ final class FakeFiles implements SegmentFiles {
   }
 
   @Override
-  public void deleteAll() {
-    numbers().forEach(this::delete);
+  public void setAside() {
+    power.step();
+    files.clear();
     mark = new byte[0];
   }
 

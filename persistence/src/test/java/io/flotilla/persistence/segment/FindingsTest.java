@@ -43,7 +43,8 @@ class FindingsTest {
   /** Returns the number of the file that a refusal must name. */
   private long cause(Finding finding) {
     return switch (finding) {
-      case MISSING_FILE -> change(2, () -> files.delete(2));
+      case MISSING_FILE -> change(2, () -> files.files.remove(2L));
+      case UNREADABLE_FILE -> change(2, () -> files.broken.add(2L));
       case SHORT_FILE -> change(1, () -> shorten(1, 100));
       case BAD_FRAME_IN_SEALED_SEGMENT -> change(2, () -> files.files.get(2L).cached = files.files.get(1L).cached);
       case BAD_FRAME_BEFORE_MARK -> change(OPEN, () -> flip(OPEN, SyncMark.decode(files.mark).orElseThrow().syncedBytes() - 1));
@@ -118,7 +119,7 @@ class FindingsTest {
         FakeFiles.File file = files.files.get(fileNumber);
         byte[] whole = file.cached;
         if (length < 0) {
-          files.delete(fileNumber);
+          files.files.remove(fileNumber);
         } else {
           shorten(fileNumber, length);
         }
@@ -133,7 +134,7 @@ class FindingsTest {
 
   @Test
   void theSalvageReadsTheEventsAfterASnapshotThatCoversTheDamage() {
-    files.delete(1);
+    files.files.remove(1L);
 
     assertThat(journal.replay("a", journal.scan().read("a", 1, Long.MAX_VALUE))).isEmpty();
     assertThat(journal.replay("a", journal.scan().read("a", 5, Long.MAX_VALUE))).isEqualTo(numbers(5, EVENTS));
@@ -143,7 +144,7 @@ class FindingsTest {
   void damageAfterTheStartFailsTheReplay() {
     flip(2, 700);
     assertThatThrownBy(() -> journal.replay("a")).isInstanceOf(CorruptedDataException.class).hasMessageContaining(files.placeOf(2));
-    files.delete(1);
+    files.files.remove(1L);
     assertThatThrownBy(() -> journal.replay("a")).isInstanceOf(CorruptedDataException.class).hasMessageContaining(files.placeOf(1));
   }
 

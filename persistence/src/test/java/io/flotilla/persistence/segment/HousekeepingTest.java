@@ -3,9 +3,11 @@ package io.flotilla.persistence.segment;
 import static io.flotilla.persistence.segment.FakeJournal.SEGMENT_BYTES;
 import static io.flotilla.persistence.segment.FakeJournal.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.segment.SegmentLog.Aim;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +58,7 @@ class HousekeepingTest {
     journal.tidy();
     assertThat(journal.files.numbers()).hasSize(10);
 
-    List<Long> _ = journal.log.sealAll();
+    journal.log.seal();
     assertThat(journal.tidy(Aim.SPACE, 0)).isEqualTo(CompactionStep.FINISHED);
     assertThat(journal.files.numbers()).isEmpty();
   }
@@ -90,6 +92,37 @@ class HousekeepingTest {
     assertThat(journal.replay("quiet", reader)).isEqualTo(numbers(1, 5));
     journal.tidy(Aim.SPACE, Long.MAX_VALUE);
     assertThat(journal.files.numbers()).doesNotContain(1L);
+  }
+
+  @Test
+  void aFileThatCannotBeReadOrDeletedDoesNotStopTheWrites() {
+    journal.write("quiet", 1, 1, 10);
+    journal.write("a", 1, 12, EVENT_BYTES);
+    journal.delete("a", 12);
+    journal.files.broken.addAll(List.of(1L, 2L));
+
+    journal.tidy(Aim.SPACE, Long.MAX_VALUE);
+    journal.write("a", 13, 13, 10);
+    assertThat(journal.files.numbers()).contains(1L, 2L);
+
+    journal.files.broken.clear();
+    journal.tidy(Aim.SPACE, Long.MAX_VALUE);
+    assertThat(journal.files.numbers()).doesNotContain(1L, 2L);
+    assertThat(journal.replay("quiet")).containsExactly(1L);
+  }
+
+  @Test
+  void theSparesAreGoneAfterAFailedWrite() {
+    journal.write("a", 1, 12, EVENT_BYTES);
+    journal.delete("a", 12);
+    journal.tidy();
+    journal.files.failsSync = true;
+    assertThatThrownBy(() -> journal.write("a", 13, 13, 10)).isInstanceOf(UncheckedIOException.class);
+    assertThatThrownBy(() -> journal.write("a", 13, 13, 10)).isInstanceOf(IllegalStateException.class);
+
+    journal.log.close();
+
+    assertThat(journal.files.numbers()).containsExactly(3L);
   }
 
   @Test

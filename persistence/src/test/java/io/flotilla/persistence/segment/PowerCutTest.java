@@ -86,6 +86,7 @@ class PowerCutTest {
           check();
           journal.power.crashAfter(faults.nextInt(30));
           journal.files.failsSync = faults.nextInt(3) == 0;
+          journal.files.failsWrite = faults.nextInt(6) == 0;
           boolean _ = crashesIn(() -> work(10));
         }
       } catch (AssertionError | RuntimeException failure) {
@@ -96,6 +97,7 @@ class PowerCutTest {
 
     private void restart(Random faults) {
       journal.files.failsSync = false;
+      journal.files.failsWrite = false;
       do {
         if (faults.nextInt(3) > 0) {
           cutPower(faults);
