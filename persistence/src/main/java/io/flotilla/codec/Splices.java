@@ -1,6 +1,7 @@
 package io.flotilla.codec;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -44,6 +45,19 @@ public final class Splices {
     }
     System.arraycopy(buffer, from, joined, to, length - from);
     return joined;
+  }
+
+  /** The same bytes as those of {@link #join}, in pieces. The large arrays are not copied. */
+  public List<byte[]> pieces(byte[] buffer, int length) {
+    List<byte[]> pieces = new ArrayList<>(2 * splices.size() + 1);
+    int from = 0;
+    for (Splice splice : splices) {
+      pieces.add(Arrays.copyOfRange(buffer, from, splice.position));
+      pieces.add(splice.bytes);
+      from = splice.position;
+    }
+    pieces.add(Arrays.copyOfRange(buffer, from, length));
+    return pieces;
   }
 
   public void clear() {

@@ -7,6 +7,17 @@ import org.junit.jupiter.api.Test;
 
 class SplicesTest {
   @Test
+  void thePiecesAreTheJoinedBytesAndShareTheLargeArrays() {
+    byte[] large = {7, 8};
+    Splices splices = new Splices();
+    splices.add(0, large);
+    splices.add(2, large);
+
+    assertThat(splices.pieces(new byte[] {1, 2, 3, 4}, 3)).containsExactly(new byte[0], large, new byte[] {1, 2}, large, new byte[] {3})
+        .element(1).isSameAs(large);
+  }
+
+  @Test
   void splicedArraysGiveTheSameBytesAsCopiedOnes() {
     Random random = new Random(1);
     for (int run = 0; run < 500; run++) {

@@ -78,6 +78,18 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
     return toBytes(object, OptionalLong.empty());
   }
 
+  /** The bytes of {@link #toBinary(Object)} in pieces, which share the object's large payloads. The caller must not change them. */
+  public List<byte[]> toPieces(Object object) {
+    Instance instance = pool.obtain();
+    try {
+      instance.kryo.writeClassAndObject(instance.heap, object);
+      return instance.heap.toPieces();
+    } finally {
+      instance.heap.release();
+      pool.free(instance);
+    }
+  }
+
   /** The bytes of a message with its stamp, for a transport other than remoting. */
   public byte[] toMessage(Object message) {
     return toBytes(message, gate.stamp());

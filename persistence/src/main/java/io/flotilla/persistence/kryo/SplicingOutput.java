@@ -2,6 +2,7 @@ package io.flotilla.persistence.kryo;
 
 import com.esotericsoftware.kryo.io.Output;
 import io.flotilla.codec.Splices;
+import java.util.List;
 
 /** An output in the heap that copies large payloads only into its result. */
 public final class SplicingOutput extends Output {
@@ -28,6 +29,10 @@ public final class SplicingOutput extends Output {
   @Override
   public byte[] toBytes() {
     return splices.join(buffer, position);
+  }
+
+  List<byte[]> toPieces() {
+    return splices.pieces(buffer, position);
   }
 
   /** Prepares it for the next object. */

@@ -1,17 +1,20 @@
 package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.persistence.rocksdb.Format1Reader.Serialized;
 import io.flotilla.persistence.segment.SerializedEvent;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.Serialization$;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import scala.jdk.javaapi.OptionConverters;
 
-/** Converts between Pekko's events and those of the segments. Pekko's own form would copy each payload two more times. Thread-safe. */
+/** Converts between Pekko's events and those of the segments. Pekko's own form would copy each payload three more times. Thread-safe. */
 record SegmentEvents(Serialization serialization) {
   /** All of an event but its payload, its number and its persistence id. */
   record Envelope(int serializerId, String manifest, String adapterManifest, String writerUuid, long timestamp, Optional<Metadata> metadata) {
@@ -22,16 +25,18 @@ record SegmentEvents(Serialization serialization) {
   record Metadata(int serializerId, String manifest, byte[] bytes) {}
 
   SerializedEvent encode(PersistentRepr event) {
-    Serialized payload = serialize(event.payload());
-    Optional<Metadata> metadata = OptionConverters.toJava(event.metadata()).map(this::serialize)
-        .map(object -> new Metadata(object.serializerId(), object.manifest(), object.bytes()));
-    Envelope envelope = new Envelope(payload.serializerId(), payload.manifest(), event.manifest(), event.writerUuid(), event.timestamp(), metadata);
-    return new SerializedEvent(event.sequenceNr(), Envelope.CODEC.encode(envelope), payload.bytes());
+    Serializer serializer = serialization.findSerializerFor(event.payload());
+    List<byte[]> pieces = serializer instanceof KryoSerializer kryo
+        ? Serialization$.MODULE$.withTransportInformation(serialization.system(), () -> kryo.toPieces(event.payload()))
+        : List.of(serialization.serialize(event.payload()).get());
+    Envelope envelope = new Envelope(serializer.identifier(), Serializers.manifestFor(serializer, event.payload()), event.manifest(),
+        event.writerUuid(), event.timestamp(), OptionConverters.toJava(event.metadata()).map(this::encodeMetadata));
+    return new SerializedEvent(event.sequenceNr(), Envelope.CODEC.encode(envelope), pieces);
   }
 
-  private Serialized serialize(Object object) {
+  private Metadata encodeMetadata(Object object) {
     Serializer serializer = serialization.findSerializerFor(object);
-    return new Serialized(serializer.identifier(), Serializers.manifestFor(serializer, object), serialization.serialize(object).get());
+    return new Metadata(serializer.identifier(), Serializers.manifestFor(serializer, object), serialization.serialize(object).get());
   }
 
   PersistentRepr decode(String persistenceId, SerializedEvent event) {

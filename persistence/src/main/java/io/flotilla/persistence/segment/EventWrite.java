@@ -16,7 +16,7 @@ public record EventWrite(String persistenceId, List<SerializedEvent> events) {
   public long sizeBytes() {
     long bytes = 0;
     for (SerializedEvent event : events) {
-      bytes += event.payload().length;
+      bytes += event.payloadBytes();
     }
     return bytes;
   }

@@ -34,7 +34,7 @@ record Frame(byte[] bytes, int start, int length, int syncedBytes, long predeces
   static int lengthOf(EventWrite write) {
     long length = HEAD_BYTES + write.persistenceId().getBytes(UTF_8).length + CHECKSUM_BYTES;
     for (SerializedEvent event : write.events()) {
-      length += (long) EVENT_HEAD_BYTES + event.envelope().length + event.payload().length;
+      length += (long) EVENT_HEAD_BYTES + event.envelope().length + event.payloadBytes();
     }
     return Math.toIntExact(length);
   }
@@ -47,8 +47,8 @@ record Frame(byte[] bytes, int start, int length, int syncedBytes, long predeces
         .putLong(predecessor).putLong(write.lastSequenceNr()).putInt(id.length).put(id).array());
     for (SerializedEvent event : write.events()) {
       pieces.add(ByteBuffer.allocate(EVENT_HEAD_BYTES + event.envelope().length).putLong(event.sequenceNr())
-          .putInt(event.envelope().length).putInt(event.payload().length).put(event.envelope()).array());
-      pieces.add(event.payload());
+          .putInt(event.envelope().length).putInt(event.payloadBytes()).put(event.envelope()).array());
+      pieces.addAll(event.pieces());
     }
     CRC32C crc = new CRC32C();
     for (byte[] piece : pieces) {
