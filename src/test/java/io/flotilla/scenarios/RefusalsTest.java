@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cluster")
 class RefusalsTest {
   private static final String MARKER = "a value that the test can find on disk";
+  /** The database has the node's list of its replicas, and the segments have their logs. */
+  private static final String IN_NODE_RECORD = "meta";
 
   private Path folder;
   private Path config;
@@ -102,12 +104,13 @@ class RefusalsTest {
   }
 
   @ParameterizedTest(name = "in a file *{0}")
-  @ValueSource(strings = {".sst", ".log"})
+  @ValueSource(strings = {".sst", ".log", ".segment"})
   void aCorruptRecord(String ending) throws IOException, InterruptedException {
     Path corrupted = copy(ending.equals(".log") ? killed : data, "corrupted-" + ending.substring(1));
-    Path file = fileThatContains(corrupted, ending, MARKER);
+    String text = ending.equals(".segment") ? MARKER : IN_NODE_RECORD;
+    Path file = fileThatContains(corrupted, ending, text);
     byte[] bytes = Files.readAllBytes(file);
-    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(MARKER) + 3] ^= 1;
+    bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text) + 3] ^= 1;
     Files.write(file, bytes);
     assertRefused(corrupted);
   }

@@ -13,7 +13,8 @@ import java.util.List;
 record JournalFiles(RocksDatabase database, SegmentFolder folder, SegmentLog segments) implements AutoCloseable {
   /** Verifies both before it changes either. It fails like {@link RocksDatabase#open}. */
   static JournalFiles open(PersistenceSettings settings, int segmentBytes, boolean wantsDirectIo) {
-    SegmentFolder folder = new SegmentFolder(settings.directory(), wantsDirectIo);
+    // Without syncs, a direct write would wait for the disk for nothing.
+    SegmentFolder folder = new SegmentFolder(settings.directory(), wantsDirectIo && settings.fsync());
     List<SegmentScan> scans = new ArrayList<>(1);
     RocksDatabase database = RocksDatabase.open(settings, unchanged -> {
       scans.add(SegmentScan.of(folder, new RocksTier(unchanged)));

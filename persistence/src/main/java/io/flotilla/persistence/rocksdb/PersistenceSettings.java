@@ -60,10 +60,8 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
     return (int) SettingsReader.ofBlock(systemConfig, AREA).size("segment-size", MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
   }
 
-  /** Without syncs, a direct write would wait for the disk for nothing. */
   static boolean wantsDirectIo(Config systemConfig) {
-    SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
-    return reader.isOn("direct-io") && reader.choice("fsync", Fsync.class) == Fsync.ALWAYS;
+    return SettingsReader.ofBlock(systemConfig, AREA).isOn("direct-io");
   }
 
   private static Path directory(SettingsReader reader) {
