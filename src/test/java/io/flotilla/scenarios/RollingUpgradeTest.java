@@ -98,6 +98,7 @@ class RollingUpgradeTest {
 
     Cli.until(result -> result.out().contains("The nodes talk over links."), folder, "status", "--endpoint", n1.url());
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
+    assertThat(folder.resolve("n1/journal")).doesNotExist();
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
     EqualReplicas.assertAt(n2.url());
@@ -110,6 +111,7 @@ class RollingUpgradeTest {
     }
     Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
     EqualReplicas.assertAt(n1.url());
+    assertThat(folder.resolve("n1/journal/WRITTEN")).exists();
     assertThatTheOldProgramIsRefused(n3);
   }
 

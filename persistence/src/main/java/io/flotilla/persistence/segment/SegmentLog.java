@@ -134,10 +134,10 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
   /** Seals its segment. Even without {@code fsync}, a listed length must be on the disk. */
   private void closeWriter() throws IOException {
     if (writer.isPresent()) {
-      try (SegmentWriter open = writer.get()) {
+      try (SegmentWriter sealed = writer.get()) {
         writer = Optional.empty();
-        open.sync();
-        open.segment.sealedBytes = Optional.of(open.end());
+        sealed.sync();
+        sealed.segment.sealedBytes = Optional.of(sealed.end());
       }
     }
   }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("consensus")
 class CrashTest {
+  /** One has segments, and the other has not. */
   private static final int FOLDERS = 2;
   private static final int KILLS = 5;
   private static final int MAX_ACKNOWLEDGEMENTS = 600;
@@ -35,7 +36,7 @@ class CrashTest {
     List<Future<Void>> runs = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(FOLDERS)) {
       for (int number = 0; number < FOLDERS; number++) {
-        Crashes crashes = new Crashes(folder.resolve("data" + number), seed + number);
+        Crashes crashes = new Crashes(folder.resolve("data" + number), seed + number, TieredJournal.LEVEL - number);
         runs.add(threads.submit(() -> {
           crashes.run();
           return null;
@@ -52,11 +53,13 @@ class CrashTest {
     private final Path directory;
     private final Path temporaryFiles;
     private final long seed;
+    private final int level;
 
     /** For each actor, the highest number that was acknowledged as durable. */
     private final Map<String, Long> acknowledged = new TreeMap<>();
 
-    Crashes(Path directory, long seed) {
+    Crashes(Path directory, long seed, int level) {
+      this.level = level;
       this.directory = directory;
       this.temporaryFiles = directory.resolveSibling(directory.getFileName() + "-tmp");
       this.seed = seed;
@@ -111,7 +114,7 @@ class CrashTest {
               "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
               "-Djava.io.tmpdir=" + temporaryFiles,
               "-cp", System.getProperty("java.class.path"),
-              WritingProcess.class.getName(), directory.toString()))
+              WritingProcess.class.getName(), directory.toString(), Integer.toString(level)))
           .redirectError(ProcessBuilder.Redirect.INHERIT)
           .start();
     }

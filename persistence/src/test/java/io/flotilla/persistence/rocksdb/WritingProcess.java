@@ -10,6 +10,7 @@ import org.apache.pekko.persistence.AbstractPersistentActor;
 /**
  * The process that {@link CrashTest} kills. Several persistent actors persist 1, 2, 3 and so on as fast as they can. The process prints
  * {@code recovered ID n} when an actor has replayed its events, and {@code acknowledged ID n} after each acknowledgement.
+ * Its arguments are the folder and its level.
  */
 final class WritingProcess {
   static final int ACTORS = 4;
@@ -20,7 +21,8 @@ final class WritingProcess {
   private WritingProcess() {}
 
   public static void main(String[] args) {
-    TestSystem system = TestSystem.start(Path.of(args[0]));
+    TestSystem system = TestSystem.start(Path.of(args[0]), "flotilla.persistence.segment-size = 256 KiB");
+    RocksPersistence.get(system.system()).follow(() -> Integer.parseInt(args[1]));
     IntStream.range(0, ACTORS).forEach(i -> system.system().actorOf(Props.create(Counter.class, "counter-" + i)));
   }
 

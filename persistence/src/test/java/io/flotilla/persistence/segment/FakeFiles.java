@@ -41,8 +41,8 @@ final class FakeFiles implements SegmentFiles {
   final Map<Long, File> files = new TreeMap<>();
   final Set<Long> linked = new HashSet<>();
   byte[] mark = new byte[0];
-  /** The next sync fails, and forgets the unsynced sectors as Linux does. They stay in the cache. */
-  boolean failsSync;
+  /** The sync after so many others fails, and forgets the unsynced sectors as Linux does. They stay in the cache. */
+  long goodSyncs = Long.MAX_VALUE;
   /** Longer writes fail after their first block. */
   boolean failsWrite;
   long writtenBytes;
@@ -149,8 +149,7 @@ final class FakeFiles implements SegmentFiles {
       @Override
       public void sync() throws IOException {
         power.step();
-        if (failsSync) {
-          failsSync = false;
+        if (goodSyncs-- == 0) {
           file.unsynced.clear();
           throw new IOException("Input/output error");
         }

@@ -116,7 +116,7 @@ class HousekeepingTest {
     journal.write("a", 1, 12, EVENT_BYTES);
     journal.delete("a", 12);
     journal.tidy();
-    journal.files.failsSync = true;
+    journal.files.goodSyncs = 0;
     assertThatThrownBy(() -> journal.write("a", 13, 13, 10)).isInstanceOf(UncheckedIOException.class);
     assertThatThrownBy(() -> journal.write("a", 13, 13, 10)).isInstanceOf(IllegalStateException.class);
 

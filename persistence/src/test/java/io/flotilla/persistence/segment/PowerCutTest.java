@@ -79,24 +79,24 @@ class PowerCutTest {
     boolean hasCrashedAfter(long steps) {
       Random faults = new Random(seed << 32 | steps);
       journal.power.crashAfter(steps);
-      boolean hasCrashed = crashesIn(() -> work(ACTIONS));
       try {
+        boolean hasCrashed = crashesIn(() -> work(ACTIONS));
         for (int round = 0; round < 3; round++) {
           restart(faults);
           check();
           journal.power.crashAfter(faults.nextInt(30));
-          journal.files.failsSync = faults.nextInt(3) == 0;
+          journal.files.goodSyncs = faults.nextInt(8);
           journal.files.failsWrite = faults.nextInt(6) == 0;
           boolean _ = crashesIn(() -> work(10));
         }
+        return hasCrashed;
       } catch (AssertionError | RuntimeException failure) {
         throw new AssertionError("seed %d, first crash after %d steps: %s".formatted(seed, steps, failure.getMessage()), failure);
       }
-      return hasCrashed;
     }
 
     private void restart(Random faults) {
-      journal.files.failsSync = false;
+      journal.files.goodSyncs = Long.MAX_VALUE;
       journal.files.failsWrite = false;
       do {
         if (faults.nextInt(3) > 0) {

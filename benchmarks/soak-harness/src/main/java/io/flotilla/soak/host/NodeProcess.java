@@ -74,6 +74,9 @@ public final class NodeProcess {
         "FLOTILLA_LOOPS_COUNT", EVENT_LOOPS.getOrDefault(name, "1"),
         "FLOTILLA_NODE_OPTIONS", String.join(" ", jvmOptions()),
         "ROCKSDB_SHAREDLIB_DIR", Files.createDirectories(setup.work().resolve(name).resolve("native")).toString()));
+    if (archive.equals(setup.current())) { // The former release lacks the setting. Small segments are soon moved, dropped and reused.
+      builder.environment().put("FLOTILLA_PERSISTENCE_SEGMENT_SIZE", "1 MiB");
+    }
     process = builder.start();
   }
 

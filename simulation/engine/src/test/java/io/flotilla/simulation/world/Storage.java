@@ -1,10 +1,13 @@
 package io.flotilla.simulation.world;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
+import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.JournalArchive;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotArchive;
+import io.flotilla.persistence.rocksdb.FolderFormats;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.actor.FileSnapshotSpool;
@@ -38,10 +41,10 @@ abstract class Storage {
   }
 
   enum Kind {
-    REAL, SIMULATED;
+    REAL, REAL_WITH_SEGMENTS, SIMULATED;
 
     void run(Path folder, Check check) throws Exception {
-      (this == REAL ? new Real(folder) : new Simulated()).run(check);
+      (this == SIMULATED ? new Simulated() : new Real(folder, this == REAL ? Level.FIRST : Level.HIGHEST)).run(check);
     }
   }
 
@@ -81,9 +84,11 @@ abstract class Storage {
 
   private static final class Real extends Storage {
     private final Path folder;
+    private final FolderLevel level = new SimulatedFolderLevel(Level.HIGHEST);
 
-    Real(Path folder) {
+    Real(Path folder, int level) {
       this.folder = folder;
+      this.level.raiseTo(level);
     }
 
     @Override
@@ -104,6 +109,7 @@ abstract class Storage {
           pekko.actor.provider = local
           """.formatted(folder)).withFallback(ConfigFactory.load()));
       RocksPersistence persistence = RocksPersistence.get(system);
+      FolderFormats.follow(persistence, level);
       inbox = Adapter.toClassic(Adapter.spawnAnonymous(system, collectReplies()));
       databases = RecordSpace.of(persistence, 0).databases();
       journalArchive = persistence.journalArchive();
