@@ -32,7 +32,7 @@ record Frame(byte[] bytes, int start, int length, int syncedBytes, long predeces
   private static final int CHECKSUM_BYTES = Integer.BYTES;
 
   static int lengthOf(EventWrite write) {
-    long length = HEAD_BYTES + write.persistenceId().getBytes(UTF_8).length + CHECKSUM_BYTES;
+    long length = (long) HEAD_BYTES + write.persistenceId().getBytes(UTF_8).length + CHECKSUM_BYTES;
     for (SerializedEvent event : write.events()) {
       length += (long) EVENT_HEAD_BYTES + event.envelope().length + event.payloadBytes();
     }
@@ -75,13 +75,14 @@ record Frame(byte[] bytes, int start, int length, int syncedBytes, long predeces
     if (length < HEAD_BYTES + CHECKSUM_BYTES || length > available || !hasRightChecksum(window, start, length)) {
       return Optional.empty();
     }
-    return Optional.of(new Frame(window.array(), start, length, head.getInt(), head.getLong(), head.getLong(),
-        new String(window.array(), start + HEAD_BYTES, head.getInt(), UTF_8)));
+    int inArray = window.arrayOffset() + start;
+    return Optional.of(new Frame(window.array(), inArray, length, head.getInt(), head.getLong(), head.getLong(),
+        new String(window.array(), inArray + HEAD_BYTES, head.getInt(), UTF_8)));
   }
 
   private static boolean hasRightChecksum(ByteBuffer window, int start, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(window.array(), start, length - CHECKSUM_BYTES);
+    crc.update(window.slice(start, length - CHECKSUM_BYTES));
     return window.getInt(start + length - CHECKSUM_BYTES) == (int) crc.getValue();
   }
 

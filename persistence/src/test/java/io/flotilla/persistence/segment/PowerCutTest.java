@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PowerCutTest {
   private static final List<String> IDS = List.of("busy", "busy", "busy", "slow", "slow", "quiet");
+  private static final List<SegmentLog.Aim> AIMS = List.of(SegmentLog.Aim.values());
   private static final int ACTIONS = 40;
 
   static LongStream seeds() {
@@ -129,7 +130,7 @@ class PowerCutTest {
       for (int action = 0; action < actions; action++) {
         switch (workload.nextInt(12)) {
           case 0, 1 -> delete(anyId());
-          case 2, 3 -> journal.tidy(SegmentLog.Aim.values()[workload.nextInt(SegmentLog.Aim.values().length)], Long.MAX_VALUE);
+          case 2, 3 -> journal.tidy(AIMS.get(workload.nextInt(AIMS.size())), Long.MAX_VALUE);
           case 4 -> {
             if (workload.nextBoolean()) {
               journal.log.close();
