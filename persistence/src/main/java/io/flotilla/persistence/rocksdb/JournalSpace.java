@@ -9,6 +9,11 @@ import java.util.concurrent.Executor;
 
 /** Frees the space of deleted events in both tiers: in the background, and at once for a reclaim. */
 final class JournalSpace implements DiskSpace {
+  /** The background work on the segments pauses after this time. */
+  private static final long TIDY_NANOS = Duration.ofMillis(50).toNanos();
+  /** The pause is this many times as long as the work. Otherwise each write to a slow disk would wait for the work's syncs too. */
+  private static final int TIDY_PAUSE_FACTOR = 4;
+  private static final long MAX_TIDY_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
   /** A smaller database is not worth a compaction. */
   private static final long MIN_DRAINED_BYTES = 4 << 20;
   private static final long MIN_DRAIN_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -31,6 +36,7 @@ final class JournalSpace implements DiskSpace {
   /** The count when the latest pass began. The first pass is for the deletions before the start. */
   private long drainedDeletions = -1;
   private boolean isPassFinished = true;
+  private long nextTidyNanos = System.nanoTime();
   private long nextDrainNanos = System.nanoTime() + MIN_DRAIN_PAUSE_NANOS;
 
   JournalSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserve reserve, Executor blocking) {
@@ -55,17 +61,25 @@ final class JournalSpace implements DiskSpace {
 
   /** Starts the background work that is due. Call this regularly, from one thread at a time. */
   void tidy() {
-    if (tidying.isDone()) {
-      tidying = tidySegments();
+    long nowNanos = System.nanoTime();
+    if (tidying.isDone() && nowNanos - nextTidyNanos >= 0) {
+      tidying = tidySegments(nowNanos).thenRun(() -> nextTidyNanos = afterPause(nowNanos));
     }
     if (draining.isDone() && isDrainDue()) {
       draining = CompletableFuture.runAsync(this::drain, blocking);
     }
   }
 
-  private CompletableFuture<CompactionStep> tidySegments() {
-    return events.tidy(reserve.hasRoom() ? Aim.SPEED : Aim.SPACE, this::roomForMoves)
-        .thenCompose(step -> step == CompactionStep.UNFINISHED ? tidySegments() : CompletableFuture.completedFuture(step));
+  private CompletableFuture<CompactionStep> tidySegments(long beganNanos) {
+    return events.tidy(reserve.hasRoom() ? Aim.SPEED : Aim.SPACE, this::roomForMoves).thenCompose(step ->
+        step == CompactionStep.UNFINISHED && System.nanoTime() - beganNanos < TIDY_NANOS
+            ? tidySegments(beganNanos) : CompletableFuture.completedFuture(step));
+  }
+
+  /** The limit is for a disk that has hung. */
+  private static long afterPause(long beganNanos) {
+    long nowNanos = System.nanoTime();
+    return nowNanos + Math.min(TIDY_PAUSE_FACTOR * (nowNanos - beganNanos), MAX_TIDY_PAUSE_NANOS);
   }
 
   private long roomForMoves() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Where the live events of the segments are. It also keeps each segment's {@code liveBytes}. Thread-safe. */
 final class EventIndex {
@@ -88,14 +89,14 @@ final class EventIndex {
     return new Section(persistenceId, history.floor, pinned);
   }
 
-  /** The first stretches of each id that begins in this segment, until they span {@code minBytes}. */
-  synchronized List<Section> beginningsIn(Segment segment, long minBytes) {
+  /** The first stretches of each id that begins in these segments, until they span {@code minBytes}. */
+  synchronized List<Section> beginningsIn(Set<Segment> segments, long minBytes) {
     List<Section> sections = new ArrayList<>();
     long bytes = 0;
     for (Map.Entry<String, History> entry : histories.entrySet()) {
       Stretches all = entry.getValue().stretches;
       List<Stretch> taken = new ArrayList<>();
-      while (bytes < minBytes && taken.size() < all.size() && all.get(taken.size()).segment() == segment) {
+      while (bytes < minBytes && taken.size() < all.size() && segments.contains(all.get(taken.size()).segment())) {
         taken.add(all.get(taken.size()));
         bytes += taken.getLast().end() - taken.getLast().start();
       }

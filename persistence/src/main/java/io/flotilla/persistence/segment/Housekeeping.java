@@ -3,7 +3,9 @@ package io.flotilla.persistence.segment;
 import io.flotilla.persistence.CompactionStep;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -41,7 +43,7 @@ final class Housekeeping {
     if (listed.isEmpty() || listed.getFirst().isOpen() || !isMoveDue(listed, aim)) {
       return CompactionStep.FINISHED;
     }
-    List<EventIndex.Section> sections = index.beginningsIn(listed.getFirst(), STEP_BYTES);
+    List<EventIndex.Section> sections = index.beginningsIn(oldestOf(listed), STEP_BYTES);
     long bytes = sections.stream().flatMap(section -> section.stretches().stream()).mapToLong(Stretch::ownBytes).sum();
     if (roomBytes.getAsLong() < 2 * bytes) { // The lower tier writes them to its log, and then to a table.
       return CompactionStep.LACKED_ROOM;
@@ -59,9 +61,20 @@ final class Housekeeping {
         garbageBytes += segment.fileBytes - segment.liveBytes;
       }
     }
-    return listed.getFirst().liveBytes <= listed.getFirst().fileBytes / FEW_LIVE_PART
+    return hasFewLiveBytes(listed.getFirst())
         || garbageBytes > fileBytes / (aim == SegmentLog.Aim.RECLAIM ? TOLERATED_PART : 2)
         || index.size() > maxIndexSize;
+  }
+
+  private static boolean hasFewLiveBytes(Segment segment) {
+    return segment.liveBytes <= segment.fileBytes / FEW_LIVE_PART;
+  }
+
+  /** The oldest segment, and the nearly empty ones that follow it. So they share the step's sync. */
+  private static Set<Segment> oldestOf(List<Segment> listed) {
+    Set<Segment> oldest = new HashSet<>(Set.of(listed.getFirst()));
+    listed.stream().skip(1).takeWhile(segment -> !segment.isOpen() && hasFewLiveBytes(segment)).forEach(oldest::add);
+    return oldest;
   }
 
   /** The floor excludes deleted events. Otherwise they would return, because the lower tier never deletes a range twice. */

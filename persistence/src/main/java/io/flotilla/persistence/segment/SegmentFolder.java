@@ -35,6 +35,7 @@ public final class SegmentFolder implements SegmentFiles {
   /** Empty until the first file is opened for writing. */
   private volatile Optional<Boolean> isDirect = Optional.empty();
   private Optional<RandomAccessFile> mark = Optional.empty();
+  private volatile boolean isNameSynced;
   private boolean hasWarned;
 
   public SegmentFolder(Path dataFolder, boolean wantsDirectIo) {
@@ -78,7 +79,10 @@ public final class SegmentFolder implements SegmentFiles {
   @Override
   public void syncNames() throws IOException {
     DurableFiles.sync(folder);
-    DurableFiles.syncName(folder);
+    if (!isNameSynced) {
+      DurableFiles.syncName(folder);
+      isNameSynced = true;
+    }
   }
 
   @Override

@@ -112,8 +112,9 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
     return last != null ? last : index.lastSequenceNr(persistenceId).orElseGet(() -> lower.floorOf(persistenceId));
   }
 
+  /** A batch stays in one segment, because each new one costs syncs. */
   private SegmentWriter writerFor(EventWrite write) throws IOException {
-    if (writer.isPresent() && (long) writer.get().end() + Frame.lengthOf(write) <= settings.segmentBytes()) {
+    if (writer.isPresent() && (!unsynced.isEmpty() || (long) writer.get().end() + Frame.lengthOf(write) <= settings.segmentBytes())) {
       return writer.get();
     }
     closeWriter();

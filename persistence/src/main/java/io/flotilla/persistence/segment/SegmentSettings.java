@@ -3,7 +3,7 @@ package io.flotilla.persistence.segment;
 /**
  * The limits of a {@link SegmentLog}.
  *
- * @param segmentBytes only a single larger write makes a file longer
+ * @param segmentBytes only its last batch makes a file longer
  * @param fsync whether {@link SegmentLog#sync} waits for the disk
  * @param maxIndexSize above this {@link EventIndex#size}, the oldest events move to the lower tier
  */

@@ -15,6 +15,8 @@ final class Segments {
   private static final Logger LOG = LoggerFactory.getLogger(Segments.class);
   /** A group deletes about 64 MiB of log at a time, which are eight segments of the default size. */
   private static final int MAX_SPARES = 12;
+  /** A file may exceed the size of a segment by a batch. A longer one would waste space. */
+  private static final int MAX_EXCESS_BYTES = 4 << 20;
 
   private final SegmentFiles files;
   private final LowerTier lower;
@@ -116,9 +118,7 @@ final class Segments {
     }
   }
 
-  /** A short file would save little, and a long one would waste space. */
   private boolean isReusable(Segment segment) throws IOException {
-    boolean hasUsualSize = segment.fileBytes >= segmentBytes / 2 && segment.fileBytes < (long) segmentBytes + SegmentFiles.BLOCK_BYTES;
-    return hasUsualSize && !files.hasOtherLinks(segment.fileNumber);
+    return segment.fileBytes <= (long) segmentBytes + MAX_EXCESS_BYTES && !files.hasOtherLinks(segment.fileNumber);
   }
 }

@@ -126,6 +126,22 @@ class HousekeepingTest {
   }
 
   @Test
+  void aBatchBeginsAtMostOneSegmentAndAStepEmptiesMany() {
+    for (long round = 1; round <= 5; round++) {
+      for (long number = 10 * round - 9; number <= 10 * round; number++) {
+        journal.append("busy", EVENT_BYTES, number);
+      }
+      journal.append("quiet", 10, round);
+      journal.log.sync();
+    }
+    assertThat(journal.files.numbers()).hasSize(5);
+
+    journal.delete("busy", 50);
+    assertThat(journal.log.tidy(Aim.SPEED, () -> Long.MAX_VALUE)).isEqualTo(CompactionStep.UNFINISHED);
+    assertThat(journal.lower.takenEvents).isEqualTo(4);
+  }
+
+  @Test
   void aLinkedFileIsNotReused() {
     journal.write("a", 1, 12, EVENT_BYTES);
     journal.files.linked.add(1L);
