@@ -75,6 +75,8 @@
       -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s
     </surefire.patience>
     <surefire.max-threads>2</surefire.max-threads>
+    <!-- For all tests of a module. It ends a wait that a test's own timeout cannot interrupt. The areas have no such limit. -->
+    <surefire.timeout>1200</surefire.timeout>
     <!-- JUnit's tag expressions for the tiers: the tests that "mvn test" leaves to "mvn verify", and those that "mvn verify" leaves out too.
          No test has the tag "nothing". -->
     <surefire.deferred>verify | slow</surefire.deferred>
@@ -276,6 +278,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <argLine>${surefire.argLine}</argLine>
+            <forkedProcessTimeoutInSeconds>${surefire.timeout}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <!-- The real ZooKeeper of the comparisons reads this once for the whole JVM. -->
             <systemPropertyVariables><zookeeper.enforceQuota>true</zookeeper.enforceQuota></systemPropertyVariables>
@@ -291,6 +294,7 @@
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = 2
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${surefire.max-threads}
+                junit.jupiter.execution.timeout.threaddump.enabled = true
                 junit.jupiter.tempdir.cleanup.mode.default = on_success
               </configurationParameters>
             </properties>
@@ -408,6 +412,7 @@
       <id>full</id>
       <properties>
         <surefire.left-out>nothing</surefire.left-out>
+        <surefire.timeout>0</surefire.timeout>
         <lint.skip>${maven.test.skip}</lint.skip>
       </properties>
     </profile>
@@ -417,6 +422,7 @@
       <activation><property><name>groups</name></property></activation>
       <properties>
         <surefire.left-out>nothing</surefire.left-out>
+        <surefire.timeout>0</surefire.timeout>
         <surefire.first.phase>none</surefire.first.phase>
       </properties>
     </profile>
@@ -427,6 +433,7 @@
       <properties>
         <surefire.deferred>(verify | slow) &amp; !mutants</surefire.deferred>
         <surefire.first.phase>test</surefire.first.phase>
+        <surefire.timeout>0</surefire.timeout>
       </properties>
     </profile>
     <profile>
@@ -436,6 +443,7 @@
       <properties>
         <surefire.deferred>nothing</surefire.deferred>
         <surefire.first.phase>test</surefire.first.phase>
+        <surefire.timeout>0</surefire.timeout>
         <lint.skip>true</lint.skip>
       </properties>
     </profile>

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -29,6 +30,7 @@ final class LinkedSystem implements AutoCloseable {
   static final long CLUSTER = 0x1234_5678_9abc_def0L;
   /** The path of the actor whose messages {@link #received} has. */
   static final String EAR = "/user/ear";
+  static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private record Stamp(long clusterId) implements MessageGate {
     @Override
@@ -58,7 +60,7 @@ final class LinkedSystem implements AutoCloseable {
     Config config = RemotingTls.configFor(base).withFallback(base);
     CompletableFuture<NodeLinks> started = new CompletableFuture<>();
     system = ActorSystem.create(guardian(started), "flotilla", ActorSystemSetup.create(BootstrapSetup.create(config), loops));
-    links = started.join();
+    links = resultOf(started);
     address = addressOf(system);
   }
 
@@ -82,7 +84,12 @@ final class LinkedSystem implements AutoCloseable {
   }
 
   int linkPort() {
-    return LinkProtocol.ask(system, address, Duration.ofMinutes(1)).toCompletableFuture().join().orElseThrow().port();
+    return resultOf(LinkProtocol.ask(system, address, PATIENCE)).orElseThrow().port();
+  }
+
+  /** A test's timeout cannot interrupt a {@code join()}. */
+  <T> T resultOf(CompletionStage<T> stage) {
+    return assertThat(stage).as(system::printTree).succeedsWithin(PATIENCE).actual();
   }
 
   /** Repeats the attempt until a link takes the message. */
@@ -101,6 +108,7 @@ final class LinkedSystem implements AutoCloseable {
   @Override
   public void close() {
     system.terminate();
-    system.getWhenTerminated().thenCompose(_ -> loops.close()).toCompletableFuture().join();
+    resultOf(system.getWhenTerminated());
+    resultOf(loops.close());
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.node.link;
 
 import static io.flotilla.node.link.LinkedSystem.CLUSTER;
 import static io.flotilla.node.link.LinkedSystem.EAR;
+import static io.flotilla.node.link.LinkedSystem.PATIENCE;
 import static io.flotilla.node.link.LinkedSystem.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -110,7 +112,7 @@ class NodeLinksTest {
     assertThat(idOf(a.received.take())).isEqualTo(1);
     assertThat(b.links.probe(a.address)).contains(true);
 
-    a.loops.close().toCompletableFuture().join();
+    a.resultOf(a.loops.close());
     await(() -> !b.links.probe(a.address).orElse(false));
     replyTo.tell(replies(2, 0));
     assertThat(idOf(a.received.take())).isEqualTo(2);
@@ -215,6 +217,7 @@ class NodeLinksTest {
     open.add(() -> refusals.detachAppender(log));
     try (Socket client = new TlsFiles(authority.issue("carol", "client")).context().getSocketFactory()
         .createSocket("localhost", b.linkPort())) {
+      client.setSoTimeout((int) PATIENCE.toMillis()); // The write waits for the handshake.
       boolean _ = write(client, hello);
       awaitEnd(client);
       assertThat(lines()).filteredOn(line -> line.contains("CN=carol")).singleElement().asString()
@@ -230,7 +233,10 @@ class NodeLinksTest {
 
   private static void awaitEnd(Socket socket) {
     try {
+      socket.setSoTimeout((int) PATIENCE.toMillis());
       socket.getInputStream().readAllBytes();
+    } catch (SocketTimeoutException timeout) {
+      throw new AssertionError("the link is still open", timeout);
     } catch (IOException _) {
       // A reset or an alert of TLS ends it too.
     }
