@@ -15,13 +15,14 @@ enum Finding {
   MARK_OF_UNLISTED_SEGMENT(Verdict.REFUSE, "the folder has later segments than the database lists"),
 
   /** Zeros, half a frame, or an earlier use of the file. The segment is sealed before it. */
-  BYTES_AFTER_LAST_FRAME(Verdict.IGNORE, "the segment ends at byte %d"),
-  BAD_MARK(Verdict.IGNORE, "the mark is damaged"),
+  BYTES_AFTER_LAST_FRAME(Verdict.IGNORE),
+  BAD_MARK(Verdict.IGNORE),
   /** A deleted event, or one whose move was interrupted. The lower tier decides. */
-  FRAME_BELOW_FLOOR(Verdict.IGNORE, "the frame at byte %d is outdated"),
+  FRAME_BELOW_FLOOR(Verdict.IGNORE),
   /** After a failed sync, the page cache may have frames that the disk lacks, and no later sync would write them. */
-  FRAMES_AFTER_MARK(Verdict.WRITE_AGAIN, "the frames from byte %d on may not be durable"),
-  UNLISTED_FILE(Verdict.DELETE, "the file is a spare");
+  FRAMES_AFTER_MARK(Verdict.WRITE_AGAIN),
+  /** A spare, or a file whose listing was interrupted. */
+  UNLISTED_FILE(Verdict.DELETE);
 
   enum Verdict { REFUSE, IGNORE, WRITE_AGAIN, DELETE }
 
@@ -31,6 +32,11 @@ enum Finding {
   Finding(Verdict verdict, String text) {
     this.verdict = verdict;
     this.text = text;
+  }
+
+  /** Only a refusal needs a text. */
+  Finding(Verdict verdict) {
+    this(verdict, "");
   }
 
   String describe(long offset) {

@@ -105,7 +105,9 @@ public final class SegmentScan {
           report(Finding.MISSING_FILE, entry.fileNumber(), 0);
         }
       }
-      unlistedFiles.forEach(number -> report(Finding.UNLISTED_FILE, number, 0));
+      if (!unlistedFiles.isEmpty()) {
+        findings.add(Finding.UNLISTED_FILE);
+      }
     }
 
     private void readMark(long begunCount) throws IOException {
@@ -165,7 +167,7 @@ public final class SegmentScan {
     private void add(Frame frame, Segment segment, int offset) {
       long floor = floors.computeIfAbsent(frame.persistenceId(), lower::floorOf);
       if (frame.lastSequenceNr() <= floor) {
-        report(Finding.FRAME_BELOW_FLOOR, segment.fileNumber, offset);
+        findings.add(Finding.FRAME_BELOW_FLOOR);
         return;
       }
       if (frame.predecessor() > index.lastSequenceNr(frame.persistenceId()).orElse(floor)) {
@@ -211,10 +213,10 @@ public final class SegmentScan {
 
     private void onEndOfOpen(Segment segment, int end) {
       if (end < segment.fileBytes) {
-        report(Finding.BYTES_AFTER_LAST_FRAME, segment.fileNumber, end);
+        findings.add(Finding.BYTES_AFTER_LAST_FRAME);
       }
       if (markedBytes < end) {
-        report(Finding.FRAMES_AFTER_MARK, segment.fileNumber, markedBytes);
+        findings.add(Finding.FRAMES_AFTER_MARK);
       }
       tail = Optional.of(new Tail(segment, markedBytes, end));
     }
