@@ -7,7 +7,9 @@ import io.flotilla.persistence.StoredContent;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
+import io.flotilla.raft.actor.StateMachineActor.AnswerParked;
 import io.flotilla.raft.actor.StateMachineActor.Apply;
+import io.flotilla.raft.actor.StateMachineActor.ApplyOnly;
 import io.flotilla.raft.actor.StateMachineActor.Progressed;
 import io.flotilla.raft.actor.StateMachineActor.Query;
 import io.flotilla.raft.actor.StateMachineActor.Report;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +49,8 @@ import org.slf4j.LoggerFactory;
 final class MachineRunner {
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineActor.class);
   private static final long MAX_UNFORESEEN_BYTES = 16 << 20;
+  /** For more commands, the change of threads costs less than it would to decode them twice. */
+  private static final int MAX_JUDGED_BYTES = 4 << 10;
 
   private final ReplicaSpec replica;
   /** On a node, the services choose the machine of each group. */
@@ -75,12 +80,31 @@ final class MachineRunner {
     return spilling.isPresent() && spilling.get().usage().isOnDisk();
   }
 
-  /** Whether the work consists of queries for records in memory. */
+  /** Whether the work needs only records in memory. For an {@link Apply}, that does not include the parked queries. */
   boolean needsNoDisk(Work work) {
-    if (!(work instanceof Query query)) {
-      return false;
+    return switch (work) {
+      case Query(var queries) -> areInMemory(queries);
+      case AnswerParked _     -> areInMemory(parked);
+      case Apply apply        -> isSmallAndInMemory(apply);
+      case Restore _, ApplyOnly _, TakeSnapshot _, ReportProgress _, WaitEnded _ -> false;
+    };
+  }
+
+  private boolean isSmallAndInMemory(Apply apply) {
+    long bytes = 0;
+    for (LogEntry entry : apply.entries()) {
+      if (entry instanceof LogEntry.Command command) {
+        bytes += command.payload().length;
+        if (bytes > MAX_JUDGED_BYTES || !spilling.orElseThrow().appliesFromMemory(command.payload())) {
+          return false;
+        }
+      }
     }
-    for (WaitingQuery waiting : query.queries()) {
+    return true;
+  }
+
+  private boolean areInMemory(Collection<WaitingQuery> queries) {
+    for (WaitingQuery waiting : queries) {
       if (!spilling.orElseThrow().answersFromMemory(waiting.read().query())) {
         return false;
       }
@@ -113,6 +137,8 @@ final class MachineRunner {
     switch (work) {
       case Restore restore           -> onRestore(restore, operation);
       case Apply apply               -> onApply(apply, operation);
+      case ApplyOnly(var apply)      -> applyEntries(apply, operation);
+      case AnswerParked _            -> answerParked(operation);
       case Query query               -> onQuery(query, operation);
       case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
       case ReportProgress _          -> onReportProgress();
@@ -158,6 +184,11 @@ final class MachineRunner {
   }
 
   private void onApply(Apply apply, WatchedPart.Operation operation) {
+    applyEntries(apply, operation);
+    answerParked(operation);
+  }
+
+  private void applyEntries(Apply apply, WatchedPart.Operation operation) {
     ReplyBatches replies = new ReplyBatches();
     Deque<WaitingProposal> waiting = new ArrayDeque<>(apply.waiting());
     for (LogEntry entry : apply.entries()) {
@@ -176,7 +207,6 @@ final class MachineRunner {
     }
     check(waiting.isEmpty(), "each waiting proposal has a reply: %s", waiting);
     replies.send();
-    answerParked(operation);
   }
 
   private void maybeHash(LogEntry.Command command, Optional<byte[]> result) {

@@ -31,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Owns a replica's {@link StateMachine}. It applies committed entries, answers queries, and replies directly to the clients. A reply through the
  * peer would cost another hop. {@link MachineRunner} does this work, and this actor chooses the thread. Work that may block runs on another
  * one, and further work waits until it is done. That is each {@link Restore}, {@link SlowWork}, and the work of a machine with
- * records on disk, except for queries that it answers from memory.
+ * records on disk, except for queries and small commands that need only memory.
  *
  * <p>If the state machine throws an exception at a command, the command has no effect, and its client gets an error. So no client can stop a
  * group. Only an {@link UnknownEntryException} or a failed read from the disk stops the replica.
@@ -55,6 +55,12 @@ final class StateMachineActor {
    * @param waiting sorted by index; each index is in {@code entries}
    */
   record Apply(List<LogEntry> entries, List<WaitingProposal> waiting) implements Work {}
+
+  /** The first half of an {@link Apply}. */
+  record ApplyOnly(Apply apply) implements Work {}
+
+  /** The second half. The parked queries may need the disk, although the commands did not. */
+  enum AnswerParked implements Work { INSTANCE }
 
   /** Answers queries from the state after all earlier {@link Apply} commands. */
   record Query(List<WaitingQuery> queries) implements Work {}
@@ -136,6 +142,10 @@ final class StateMachineActor {
       startTask(takeWaiting(), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
     } else if (runner.isSlow(waiting.getFirst())) {
       startTask(List.of(waiting.removeFirst()), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
+    } else if (runner.mayBlock() && waiting.getFirst() instanceof Apply apply) {
+      waiting.removeFirst();
+      waiting.addFirst(AnswerParked.INSTANCE);
+      doHere(new ApplyOnly(apply));
     } else {
       doHere(waiting.removeFirst());
     }
@@ -145,7 +155,7 @@ final class StateMachineActor {
     try (WatchedPart.Operation operation = watched.begin()) {
       runner.run(work, operation);
       updateTimers();
-      if (!(work instanceof ReportProgress || work instanceof WaitEnded)) {
+      if (!(work instanceof ReportProgress || work instanceof WaitEnded || work instanceof AnswerParked)) {
         runner.run(ReportProgress.INSTANCE, operation);
       }
     }

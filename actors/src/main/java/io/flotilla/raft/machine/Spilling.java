@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * <em>spills</em> them into a database. Each replica decides for itself when to begin, so no reply may depend on it.
  *
  * <p>Calls come one at a time, together with those of the {@link StateMachine}. Once the machine is on disk, they come from
- * threads that may block, except as {@link #answersFromMemory} allows. A failed read must throw an {@link java.io.IOError}, which
- * ends this run of the replica. An exception would leave a command without effect on this replica only.
+ * threads that may block, except as {@link #answersFromMemory} and {@link #appliesFromMemory} allow. A failed read must throw an
+ * {@link java.io.IOError}, which ends this run of the replica. An exception would leave a command without effect on this replica only.
  */
 public interface Spilling {
   /**
@@ -52,6 +52,11 @@ public interface Spilling {
 
   /** Whether the query is certain to be answered quickly and without the disk. It then needs no other thread. Must not block. */
   default boolean answersFromMemory(byte[] query) {
+    return false;
+  }
+
+  /** The same for a command. The answer must also hold after other commands for which it is true. */
+  default boolean appliesFromMemory(byte[] command) {
     return false;
   }
 

@@ -251,6 +251,25 @@ public final class EtcdMachine implements StateMachine {
     }
 
     @Override
+    public boolean appliesFromMemory(byte[] command) {
+      try {
+        return EtcdCommand.CODEC.decode(command, level) instanceof EtcdCommand.Batch batch && needsNoDisk(batch);
+      } catch (MalformedException _) {
+        return false;
+      }
+    }
+
+    private boolean needsNoDisk(EtcdCommand.Batch batch) {
+      Writes writes = new Writes(state.space(), batch.bounds());
+      for (Write write : batch.writes()) {
+        if (!writes.needNoDiskFor(write)) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    @Override
     public Spill freeze(RecordDatabases databases) {
       sweptBytes = 0;
       return super.freeze(databases);

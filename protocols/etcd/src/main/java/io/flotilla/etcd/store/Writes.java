@@ -17,6 +17,39 @@ record Writes(KeySpace space, Bounds bounds) {
     };
   }
 
+  /** Whether {@link #apply} is certain to need no disk. */
+  boolean needNoDiskFor(Write write) {
+    return switch (write) {
+      case Transaction transaction -> !transaction.isHeavy() && !transaction.has(this::needsDisk);
+      case Write.Restricted ofUser -> !ofUser.transaction().namesLease(_ -> true) && needNoDiskFor(ofUser.transaction());
+      case Write.Revoke _ -> false;
+      case Write.Compact _, Write.Grant _, Write.Renew _, Write.Inspect _ -> true;
+    };
+  }
+
+  /** The operation must name single keys. */
+  private boolean needsDisk(Operation operation) {
+    return switch (operation) {
+      case Operation.Put put -> needsDisk(put.key());
+      case Operation.Delete(var keys) -> needsDisk(keys.start());
+      case Operation.Read _ -> false;
+      case Transaction nested -> needsDisk(nested.conditions());
+    };
+  }
+
+  private boolean needsDisk(List<Condition> conditions) {
+    for (Condition condition : conditions) {
+      if (needsDisk(condition.keys().start())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean needsDisk(byte[] key) {
+    return !space.versions.findsInMemory(key, space.end());
+  }
+
   private Outcome runIfPermitted(Transaction transaction, List<KeySpan> permitted) {
     if (transaction.namesLease(lease -> space.leases.hasKeyOutside(lease, permitted))) {
       return new Outcome.Refused(Reason.NOT_PERMITTED);

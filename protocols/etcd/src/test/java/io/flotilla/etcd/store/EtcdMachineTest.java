@@ -71,6 +71,25 @@ class EtcdMachineTest {
     assertThat(spilling.answersFromMemory(new byte[] {-1})).isFalse();
   }
 
+  @Test
+  void afterASpillOnlyAWriteOfChangedKeysIsAppliedFromMemory() {
+    put("old", 1, 0);
+    Spilling spilling = machine.spilling().orElseThrow();
+    var _ = spilling.freeze(null);
+    put("changed", 1, 0);
+    byte[] old = "old".getBytes(UTF_8);
+    Operation.Put ofChanged = new Operation.Put("changed".getBytes(UTF_8), NONE, 0);
+    Predicate<Write> isInMemory = write -> spilling.appliesFromMemory(
+        EtcdCommand.CODEC.encode(new EtcdCommand.Batch(1, index + 1, BOUNDS, List.of(new Write.Renew(1), write))));
+
+    assertThat(isInMemory).accepts(Transaction.of(ofChanged), Transaction.when(Condition.createdAt(ofChanged.key(), 3), ofChanged)).rejects(
+        Transaction.of(new Operation.Put(old, NONE, 0)),
+        Transaction.of(Transaction.when(Condition.createdAt(old, 2), ofChanged)),
+        Transaction.of(new Operation.Delete(KeySpan.only(old))),
+        Transaction.of(new Operation.Delete(KeySpan.ofPrefix(ofChanged.key()))));
+    assertThat(spilling.appliesFromMemory(EtcdCommand.CODEC.encode(new EtcdCommand.Expire(1)))).isFalse();
+  }
+
   private boolean isInMemory(EtcdQuery query) {
     return machine.spilling().orElseThrow().answersFromMemory(EtcdQuery.CODEC.encode(query));
   }
