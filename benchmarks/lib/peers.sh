@@ -29,11 +29,15 @@ start_zookeeper() {
     printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 admin.enableServer=false "dataDir=./zookeeper$i" "clientPort=2751$i" \
       "clientPortAddress=$(server_address "$i")" maxClientCnxns=0 "server.1=$(server_address 1):27521:27531" \
       "server.2=$(server_address 2):27522:27532" "server.3=$(server_address 3):27523:27533" > "$WORK/zookeeper$i.cfg"
-    (cd "$WORK" && exec_server "$i" "${PEER_JAVA[@]}" "${SERVER_OPTIONS[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain \
-      "./zookeeper$i.cfg") > "$WORK/zookeeper$i.log" 2>&1 &
-    PEER_PIDS="$PEER_PIDS $!"
-    echo $! > "$WORK/zookeeper$i.pid"
+    start_zookeeper_server "$i"
   done
+}
+
+start_zookeeper_server() { # its number
+  (cd "$WORK" && exec_server "$1" "${PEER_JAVA[@]}" "${SERVER_OPTIONS[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain \
+    "./zookeeper$1.cfg") > "$WORK/zookeeper$1.log" 2>&1 &
+  PEER_PIDS="$PEER_PIDS $!"
+  echo $! > "$WORK/zookeeper$1.pid"
 }
 
 # etcd keeps every version of a key. With its default quota of 2 GB, it would refuse writes during a long run on a fast machine.
@@ -84,15 +88,22 @@ prepare_clients() { # classes
     "${sources[@]/%/.java}"
 }
 
-client() { # class, arguments
-  "${PEER_JAVA[@]}" -cp "$WORK/classes:$(cat "$WORK/classpath")" "@$ROOT/cli/jvm/cli.options" -Xmn32m --sun-misc-unsafe-memory-access=allow "$@"
+client() { (exec_client "$@"); } # class, arguments
+
+exec_client() { # class, arguments
+  exec "${PEER_JAVA[@]}" -cp "$WORK/classes:$(cat "$WORK/classpath")" "@$ROOT/cli/jvm/cli.options" -Xmn32m --sun-misc-unsafe-memory-access=allow "$@"
 }
+
+# Prints leader or follower, or nothing if the server does not serve.
+zookeeper_mode() { (exec 3<> "/dev/tcp/127.0.0.1/2751$1" && printf srvr >&3 && sed -n 's/^Mode: //p' <&3) 2> /dev/null || true; } # its number
+
+zookeeper_leader() { for i in {1..3}; do [ "$(zookeeper_mode "$i")" != leader ] || echo "$i"; done; }
 
 await_zookeeper() {
   local i
   for i in {1..3}; do
     for _ in $(seq 300); do
-      { exec 3<> "/dev/tcp/127.0.0.1/2751$i" && printf srvr >&3 && grep -q '^Mode' <&3; } 2> /dev/null && continue 2
+      [ -z "$(zookeeper_mode "$i")" ] || continue 2
       sleep 0.2
     done
     fail "server $i of ZooKeeper does not serve"

@@ -31,16 +31,28 @@ final class BareGrpc {
     private final int id = nextId;
     private final Queue<byte[]> messages = new ArrayDeque<>();
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
-    private final ByteBuffer request;
     private final boolean isUnary;
+    private ByteBuffer request = ByteBuffer.allocate(0);
     private ByteBuffer receiving = prefix;
     private boolean hasPrefix;
     private int windowChange;
     private Optional<String> error = Optional.empty();
 
-    private Call(byte[] message, boolean isUnary) {
-      request = ByteBuffer.allocate(PREFIX_BYTES + message.length).put((byte) 0).putInt(message.length).put(message).flip();
+    private Call(boolean isUnary) {
       this.isUnary = isUnary;
+    }
+
+    /** A unary call has only one. What the windows hold back is sent during {@link #next}. */
+    void send(List<? extends MessageLite> requests) throws IOException {
+      ByteBuffer unsent = request;
+      request = ByteBuffer.allocate(unsent.remaining() + requests.stream().mapToInt(each -> PREFIX_BYTES + each.getSerializedSize()).sum())
+          .put(unsent);
+      for (MessageLite each : requests) {
+        request.put((byte) 0).putInt(each.getSerializedSize()).put(each.toByteArray());
+      }
+      request.flip();
+      sendWithinWindow();
+      out.flush();
     }
 
     /** Waits for the next message, and for the end of a unary call. */
@@ -62,7 +74,7 @@ final class BareGrpc {
       out.flush();
     }
 
-    private void send() throws IOException {
+    private void sendWithinWindow() throws IOException {
       while (request.hasRemaining() && window() > 0) {
         byte[] part = new byte[Math.min(Math.min(FRAME_BYTES, request.remaining()), window())];
         request.get(part);
@@ -104,14 +116,19 @@ final class BareGrpc {
 
   /** Calls a method of etcd, such as {@code KV/Put}. */
   Call start(String method, MessageLite request) throws IOException {
-    Call call = new Call(request.toByteArray(), !method.equals("Watch/Watch"));
+    Call call = open(method);
+    call.send(List.of(request));
+    return call;
+  }
+
+  /** The same for a stream, which has no request yet. */
+  Call open(String method) throws IOException {
+    Call call = new Call(!method.equals("Watch/Watch") && !method.equals("Lease/LeaseKeepAlive"));
     nextId += 2;
     calls.put(call.id, call);
     String headers = header(":method", "POST") + header(":scheme", "http") + header(":path", "/etcdserverpb." + method)
         + header(":authority", "etcd") + header("content-type", "application/grpc") + header("te", "trailers");
     writeFrame(HEADERS, END_HEADERS, call.id, headers.getBytes(StandardCharsets.US_ASCII));
-    call.send();
-    out.flush();
     return call;
   }
 
@@ -161,7 +178,7 @@ final class BareGrpc {
     }
     if (type == WINDOW_UPDATE || type == SETTINGS) {
       for (Call call : calls.values()) {
-        call.send();
+        call.sendWithinWindow();
       }
     }
   }

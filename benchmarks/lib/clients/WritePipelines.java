@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
-import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -79,24 +77,15 @@ final class WritePipelines {
     private static final int ZNODES = 500;
     private static final int SESSION_MILLIS = 30_000;
     private static final int ANY_VERSION = -1;
-    private static final int PING_XID = -2;
-    /** A reply begins with its xid and a zxid. */
-    private static final int ERROR_OFFSET = 12;
 
-    private final DataInputStream in;
-    private final OutputStream out;
-    private final ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    private int xid;
+    private final BareZooKeeper session;
 
     ZooKeeper(Socket socket, boolean createsZnodes) throws IOException {
       this(socket, createsZnodes, SESSION_MILLIS);
     }
 
     ZooKeeper(Socket socket, boolean createsZnodes, int sessionMillis) throws IOException {
-      in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-      out = new BufferedOutputStream(socket.getOutputStream(), 1 << 17);
-      write(new ConnectRequest(0, 0, sessionMillis, 0, new byte[16], false));
-      readError();
+      session = new BareZooKeeper(socket, sessionMillis);
       if (createsZnodes) {
         createZnodes();
       }
@@ -104,10 +93,10 @@ final class WritePipelines {
 
     private void createZnodes() throws IOException {
       for (int key = -1; key < ZNODES; key++) {
-        write(new RequestHeader(++xid, OpCode.create), new CreateRequest(pathOf(key), new byte[0], Ids.OPEN_ACL_UNSAFE, 0));
+        session.send(OpCode.create, new CreateRequest(pathOf(key), new byte[0], Ids.OPEN_ACL_UNSAFE, 0));
       }
       for (int key = -1; key < ZNODES; key++) {
-        Code error = Code.get(readError());
+        Code error = Code.get(session.readReply().getInt());
         if (error != Code.OK && error != Code.NODEEXISTS) {
           throw new IOException("cannot create %s: %s".formatted(pathOf(key), error));
         }
@@ -120,44 +109,28 @@ final class WritePipelines {
 
     @Override
     public void send(long key, byte[] value) throws IOException {
-      write(new RequestHeader(++xid, OpCode.setData), new SetDataRequest(pathOf(key), value, ANY_VERSION));
+      session.send(OpCode.setData, new SetDataRequest(pathOf(key), value, ANY_VERSION));
     }
 
     @Override
     public void sendRead() throws IOException {
-      write(new RequestHeader(++xid, OpCode.getData), new GetDataRequest(pathOf(-1), false));
+      session.send(OpCode.getData, new GetDataRequest(pathOf(-1), false));
     }
 
     /** False if the session has ended. */
     boolean ping() throws IOException {
-      write(new RequestHeader(PING_XID, OpCode.ping));
-      return await();
+      return session.ping();
     }
 
     @Override
     public boolean await() throws IOException {
-      return readError() == 0;
+      return session.readReply().getInt() == 0;
     }
 
     /** Otherwise the session would expire during a later measurement. */
     @Override
     public void finish() throws IOException {
-      write(new RequestHeader(++xid, OpCode.closeSession));
-      readError();
-    }
-
-    private void write(Record... records) throws IOException {
-      frame.reset();
-      for (Record record : records) {
-        record.serialize(BinaryOutputArchive.getArchive(frame), "");
-      }
-      new DataOutputStream(out).writeInt(frame.size());
-      frame.writeTo(out);
-    }
-
-    private int readError() throws IOException {
-      out.flush();
-      return ByteBuffer.wrap(in.readNBytes(in.readInt())).getInt(ERROR_OFFSET);
+      session.close();
     }
   }
 }
