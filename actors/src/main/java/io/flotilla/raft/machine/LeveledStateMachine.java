@@ -95,6 +95,11 @@ public final class LeveledStateMachine implements StateMachine, SlowWork {
   }
 
   @Override
+  public boolean isReplaySlow() {
+    return machine instanceof SlowWork inner && inner.isReplaySlow();
+  }
+
+  @Override
   public SnapshotContent snapshot() {
     SnapshotContent content = machine.snapshot();
     if (level == Level.FIRST) {

@@ -13,8 +13,13 @@ import java.util.TreeMap;
 final class ChangeLog {
   private static final int PAGE_BYTES = 1 << 20;
 
+  private static final class Changes {
+    final List<TreeChange> all = new ArrayList<>(2);
+    long sizeBytes;
+  }
+
   private final long capacityBytes;
-  private final NavigableMap<Long, List<TreeChange>> byZxid = new TreeMap<>();
+  private final NavigableMap<Long, Changes> byZxid = new TreeMap<>();
   private long sizeBytes;
   /** All changes after this zxid are here. */
   private long forgottenUpTo;
@@ -24,18 +29,28 @@ final class ChangeLog {
     forgottenUpTo = zxid;
   }
 
+  /**
+   * A zxid stays until later ones fill the capacity. Otherwise the end of a large session would be forgotten before any gateway
+   * has read it.
+   */
   void addAll(List<TreeChange> changes) {
     for (TreeChange change : changes) {
-      byZxid.computeIfAbsent(change.zxid(), _ -> new ArrayList<>(2)).add(change);
-      sizeBytes += change.sizeBytes();
+      Changes ofZxid = byZxid.computeIfAbsent(change.zxid(), _ -> new Changes());
+      int bytes = change.sizeBytes();
+      ofZxid.all.add(change);
+      ofZxid.sizeBytes += bytes;
+      sizeBytes += bytes;
     }
-    while (sizeBytes > capacityBytes) {
+    while (!byZxid.isEmpty() && sizeBytes - byZxid.firstEntry().getValue().sizeBytes >= capacityBytes) {
       var oldest = byZxid.pollFirstEntry();
       forgottenUpTo = oldest.getKey();
-      for (TreeChange change : oldest.getValue()) {
-        sizeBytes -= change.sizeBytes();
-      }
+      sizeBytes -= oldest.getValue().sizeBytes;
     }
+  }
+
+  /** The memory that a large zxid takes beyond the capacity. */
+  long excessBytes() {
+    return Math.max(0, sizeBytes - capacityBytes - PAGE_BYTES);
   }
 
   /** The next page, or empty if the tree is not beyond the position. */
@@ -50,9 +65,9 @@ final class ChangeLog {
     List<TreeChange> page = new ArrayList<>();
     long pageBytes = 0;
     int first = position.more();
-    for (List<TreeChange> changes : byZxid.tailMap(position.zxid(), false).values()) {
-      for (int i = first; i < changes.size(); i++) {
-        TreeChange change = changes.get(i);
+    for (Changes changes : byZxid.tailMap(position.zxid(), false).values()) {
+      for (int i = first; i < changes.all.size(); i++) {
+        TreeChange change = changes.all.get(i);
         pageBytes += change.sizeBytes();
         if (pageBytes > PAGE_BYTES && !page.isEmpty()) {
           return new TreeReply.Page(page, new Position(change.zxid() - 1, i));

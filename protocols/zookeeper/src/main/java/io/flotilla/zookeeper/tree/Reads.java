@@ -141,10 +141,7 @@ final class Reads {
   /** Writes each name at once, because a list of all would take several times the memory of the answer. */
   private void writeChildren(String path, int count) throws Refusal {
     out.writeCount(count);
-    tree.znodes.visitChildren(path, name -> {
-      effortBytes++;
-      return out.writeText(name).sizeBytes() <= run.maxAnswerBytes();
-    });
+    effortBytes += tree.znodes.writeChildren(path, out, run.maxAnswerBytes());
     requireRoom(0);
   }
 

@@ -37,9 +37,9 @@ final class TreeSnapshot {
 
   static SnapshotContent contentOf(Tree tree) {
     SnapshotParts<Part> parts = new SnapshotParts<>(Part.CODEC)
-        .addAll(tree.znodes.view(), (key, znode) -> new ZnodePart(Paths.pathOf(key), znode))
+        .addAll(tree.znodes.view(), (key, znode) -> new ZnodePart(Paths.pathOf(key), znode.toZnode()))
         .addAll(tree.sessions.view(), (_, session) -> new SessionPart(session))
-        .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode));
+        .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode.toZnode()));
     floorOf(tree).forEach(parts::add);
     return parts.endWith(new End(tree.counters(), tree.attempt));
   }
@@ -49,13 +49,26 @@ final class TreeSnapshot {
   }
 
   /** A snapshot has nothing that may differ between replicas, so a check compares all of it. */
-  static void offerForCheck(Tree tree, StateParts parts) {
+  static void offerForCheck(Tree tree, StateParts parts, long maxReplacedBytes) {
     List<Part> counters = new ArrayList<>(floorOf(tree));
     counters.add(new End(tree.counters(), tree.attempt));
     parts.add("counters", PartWriter.contentOf(counters, Part.CODEC::encode));
     parts.add("sessions", PartWriter.contentOf(tree.sessions.view(), session -> Part.CODEC.encode(new SessionPart(session))));
-    parts.add("import", PartWriter.contentOf(tree.imported.view(), ZNODE::encode));
-    parts.add("znodes", PartWriter.contentOf(tree.znodes.view(), ZNODE::encode));
+    offer(parts, "import", tree.imported.limitedView(maxReplacedBytes));
+    offer(parts, "znodes", tree.znodes.limitedView(maxReplacedBytes));
+  }
+
+  private static void offer(StateParts parts, String name, ZnodeView view) {
+    parts.afterwards(view::close);
+    parts.add(name, PartWriter.content(out -> {
+      boolean hasLasted = view.scan(new byte[0], (key, znode) -> {
+        out.write(key, ZNODE.encode(znode));
+        return true;
+      });
+      if (!hasLasted) {
+        throw new IllegalStateException(ZnodeView.TOO_LARGE);
+      }
+    }));
   }
 
   static Tree read(InputStream content) throws IOException {

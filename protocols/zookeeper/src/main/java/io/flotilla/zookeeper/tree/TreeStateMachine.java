@@ -25,6 +25,10 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
   private static final int VIEW_HEAP_SHARE = 10;
   private static final int ANSWER_HEAP_SHARE = 32;
   private static final int LEVEL_THAT_LIMITS_ANSWERS = 3;
+  /** Less than this takes a few seconds to replay. */
+  private static final int SLOW_WRITES = 100_000;
+  private static final int SLOW_CREATES = 400_000;
+  private static final int ZNODES_PER_SLOW_WRITE = 4;
   private static final byte[] SWEEP = TreeCommand.CODEC.encode(new TreeCommand.Sweep());
 
   /**
@@ -41,11 +45,15 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
   }
 
   private final Limits limits;
+  private final long viewBytes;
   private final BackupView view;
   private final LargeAnswers largeAnswers = new LargeAnswers(Runtime.getRuntime().maxMemory() / ANSWER_HEAP_SHARE);
   private Tree tree = Tree.initial();
   private ChangeLog changes;
   private int level = Level.FIRST;
+  /** At the latest snapshot. Not a part of the replicated state. */
+  private long snapshotZxid;
+  private long snapshotZnodes;
 
   public TreeStateMachine(long historyBytes) {
     this(Limits.USUAL.withHistoryBytes(historyBytes));
@@ -55,9 +63,10 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     this(limits, Runtime.getRuntime().maxMemory() / VIEW_HEAP_SHARE);
   }
 
-  /** {@code viewBytes} limits the old znodes that only a backup still needs. */
+  /** {@code viewBytes} limits the old znodes that only a backup or a check still needs. */
   TreeStateMachine(Limits limits, long viewBytes) {
     this.limits = limits;
+    this.viewBytes = viewBytes;
     view = new BackupView(viewBytes);
     changes = new ChangeLog(limits.historyBytes(), tree.zxid());
   }
@@ -145,6 +154,19 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     return SlowRequests.isSlowQuery(tree, query);
   }
 
+  /** To replay a write takes several times as long as to restore a znode. A multi has only one zxid, so the growth counts too. */
+  @Override
+  public boolean isReplaySlow() {
+    long znodes = tree.znodes.count();
+    return tree.zxid() - snapshotZxid >= Math.max(SLOW_WRITES, znodes / ZNODES_PER_SLOW_WRITE)
+        || znodes - snapshotZnodes >= Math.max(SLOW_CREATES, snapshotZnodes);
+  }
+
+  private void noteSnapshot() {
+    snapshotZxid = tree.zxid();
+    snapshotZnodes = tree.znodes.count();
+  }
+
   @Override
   public Optional<Alarm> alarm() {
     OptionalLong dueMillis = new Lifecycle(tree).dueMillis();
@@ -154,11 +176,12 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public void offerForCheck(StateParts parts) {
-    TreeSnapshot.offerForCheck(tree, parts);
+    TreeSnapshot.offerForCheck(tree, parts, viewBytes);
   }
 
   @Override
   public SnapshotContent snapshot() {
+    noteSnapshot();
     return TreeSnapshot.contentOf(tree);
   }
 
@@ -167,6 +190,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     view.clear();
     tree = Tree.initial(); // Otherwise the heap would hold two trees.
     tree = TreeSnapshot.read(content);
+    noteSnapshot();
     if (level >= Quotas.LEVEL) {
       var _ = tree.useQuotas();
     }
@@ -175,7 +199,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public long sizeBytes() {
-    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes();
+    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes() + changes.excessBytes();
   }
 
   @Override

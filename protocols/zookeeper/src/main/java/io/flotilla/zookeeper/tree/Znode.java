@@ -14,9 +14,6 @@ import org.apache.zookeeper.data.Stat;
  */
 public record Znode(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp created, Stamp modified, int version,
     int aclVersion, Children children, long idleSinceMillis) {
-  private static final int OVERHEAD_BYTES = 256;
-  private static final int BYTES_PER_ACL_ENTRY = 144;
-
   public Znode {
     // Most znodes have these two values. They then share one object.
     acl = acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
@@ -93,12 +90,6 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp 
     int childVersion = 2 * children.creates() - children.count();
     return new Stat(created.zxid(), modified.zxid(), created.wallMillis(), modified.wallMillis(), version, childVersion, aclVersion,
         owner, dataBytes(), children.count(), children.zxid());
-  }
-
-  /** About the size in memory, without the path. */
-  long sizeBytes() {
-    long aclBytes = acl.equals(Acl.OPEN) ? 0 : Acl.sizeBytes(acl) + (long) BYTES_PER_ACL_ENTRY * acl.size();
-    return OVERHEAD_BYTES + dataBytes() + aclBytes;
   }
 
   int dataBytes() {

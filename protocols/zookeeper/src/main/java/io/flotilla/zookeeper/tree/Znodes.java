@@ -2,7 +2,9 @@ package io.flotilla.zookeeper.tree;
 
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.meter.Amount;
+import io.flotilla.zookeeper.wire.Jute;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,49 +16,53 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 
 /** The znodes by path, with two indexes: the ephemeral ones by session, and those that end on their own by time. */
 final class Znodes {
   private static final int BYTES_PER_INDEX_ENTRY = 112;
 
-  private final CopyOnWriteTree<Znode> byKey = new CopyOnWriteTree<>();
+  private final CopyOnWriteTree<FlatZnode> byKey = new CopyOnWriteTree<>();
   private final Map<Long, NavigableSet<String>> ephemerals = new HashMap<>();
   private final NavigableSet<Due> due = new TreeSet<>(Comparator.comparingLong(Due::timeMillis).thenComparing(Due::path));
+  private final SharedAcls acls = new SharedAcls();
+  private final List<ZnodeView> views = new ArrayList<>();
   private long ephemeralCount;
   private long sizeBytes;
-  private Observer observer = Observer.NONE;
 
   record Due(long timeMillis, String path) {}
 
-  /** Sees each change, also one that takes another back. */
-  interface Observer {
-    Observer NONE = (_, _, _) -> {};
-
-    void onChange(byte[] key, Optional<Znode> previous, Optional<Znode> next);
-  }
-
-  void observe(Observer next) {
-    observer = next;
-  }
-
   /** Any text may be looked up. One with a zero character must not be mistaken for a key. */
   Optional<Znode> get(String path) {
-    return path.indexOf('\0') >= 0 ? Optional.empty() : Optional.ofNullable(byKey.get(Paths.keyOf(path)));
+    return path.indexOf('\0') >= 0 ? Optional.empty() : Optional.ofNullable(byKey.get(Paths.keyOf(path))).map(FlatZnode::toZnode);
   }
 
   /** Stores or removes a znode, and returns the previous one. */
   Optional<Znode> set(String path, Optional<Znode> next) {
     byte[] key = Paths.keyOf(path);
-    Optional<Znode> previous = Optional.ofNullable(next.isPresent() ? byKey.put(key, next.get()) : byKey.remove(key));
-    previous.ifPresent(znode -> unindex(path, key, znode));
-    next.ifPresent(znode -> index(path, key, znode));
-    observer.onChange(key, previous, next);
+    FlatZnode flat = next.isPresent() ? FlatZnode.of(next.get(), acls.acquire(next.get().acl())) : null;
+    FlatZnode replaced = flat == null ? byKey.remove(key) : byKey.put(key, flat);
+    Optional<Znode> previous = Optional.ofNullable(replaced).map(FlatZnode::toZnode);
+    if (previous.isPresent()) {
+      release(key, replaced);
+      unindex(path, previous.get());
+    }
+    if (next.isPresent()) {
+      sizeBytes += sizeOf(key, flat);
+      index(path, next.get());
+    }
     return previous;
   }
 
-  private void index(String path, byte[] key, Znode znode) {
-    sizeBytes += sizeOf(key, znode);
+  private void release(byte[] key, FlatZnode replaced) {
+    sizeBytes -= sizeOf(key, replaced);
+    acls.release(replaced.acl());
+    if (!views.isEmpty()) {
+      views.forEach(view -> view.onReplaced(key, replaced));
+      views.removeIf(view -> !view.isOpen());
+    }
+  }
+
+  private void index(String path, Znode znode) {
     znode.dueMillis().ifPresent(timeMillis -> due.add(new Due(timeMillis, path)));
     if (znode.kind() instanceof ZnodeKind.Ephemeral(long sessionId)) {
       ephemerals.computeIfAbsent(sessionId, _ -> new TreeSet<>()).add(path);
@@ -64,8 +70,7 @@ final class Znodes {
     }
   }
 
-  private void unindex(String path, byte[] key, Znode znode) {
-    sizeBytes -= sizeOf(key, znode);
+  private void unindex(String path, Znode znode) {
     znode.dueMillis().ifPresent(timeMillis -> due.remove(new Due(timeMillis, path)));
     if (znode.kind() instanceof ZnodeKind.Ephemeral(long sessionId)) {
       ephemerals.get(sessionId).remove(path);
@@ -74,22 +79,24 @@ final class Znodes {
     }
   }
 
-  private static long sizeOf(byte[] key, Znode znode) {
-    long indexBytes = znode.kind() instanceof ZnodeKind.Persistent ? 0 : BYTES_PER_INDEX_ENTRY + key.length;
-    return key.length + znode.sizeBytes() + indexBytes;
+  private static long sizeOf(byte[] key, FlatZnode znode) {
+    return znode.sizeBytes(key) + (znode.kind() instanceof ZnodeKind.Persistent ? 0 : BYTES_PER_INDEX_ENTRY + key.length);
   }
 
-  /** Passes the names of a znode's children to the visitor, in the order of their bytes, until it returns false. */
-  void visitChildren(String path, Predicate<String> visitor) {
-    visitChildrenFrom(path, "", (name, _) -> visitor.test(name));
+  /** Writes the names of a znode's children in the order of their bytes, until the output exceeds the limit. Returns their number. */
+  int writeChildren(String path, Jute.Writer out, int maxBytes) {
+    byte[] prefix = Paths.childPrefixOf(path);
+    int[] count = {0};
+    byKey.scan(prefix, (key, _) -> startsWith(key, prefix) && ++count[0] > 0 && out.writeText(key, prefix.length).sizeBytes() <= maxBytes);
+    return count[0];
   }
 
-  /** The same with their znodes, for the names that are not before {@code start}. */
+  /** Passes the children whose names are not before {@code start} to the visitor, in that order, until it returns false. */
   void visitChildrenFrom(String path, String start, BiPredicate<String, Znode> visitor) {
     byte[] prefix = Paths.childPrefixOf(path);
     byte[] from = (new String(prefix, StandardCharsets.UTF_8) + start).getBytes(StandardCharsets.UTF_8);
     byKey.scan(from, (key, znode) -> startsWith(key, prefix)
-        && visitor.test(new String(key, prefix.length, key.length - prefix.length, StandardCharsets.UTF_8), znode));
+        && visitor.test(new String(key, prefix.length, key.length - prefix.length, StandardCharsets.UTF_8), znode.toZnode()));
   }
 
   int countDescendants(String path, Znode znode) {
@@ -104,7 +111,7 @@ final class Znodes {
     for (byte[] prefix : List.of(Paths.childPrefixOf(path), Paths.grandchildPrefixOf(path))) {
       byKey.scan(prefix, (key, znode) -> {
         if (startsWith(key, prefix)) {
-          visitor.accept(key, znode);
+          visitor.accept(key, znode.toZnode());
         }
         return startsWith(key, prefix);
       });
@@ -131,8 +138,15 @@ final class Znodes {
     return due.isEmpty() ? Optional.empty() : Optional.of(due.getFirst());
   }
 
-  CopyOnWriteTree.View<Znode> view() {
+  /** For a snapshot, which is written at once. */
+  CopyOnWriteTree.View<FlatZnode> view() {
     return byKey.view();
+  }
+
+  ZnodeView limitedView(long maxReplacedBytes) {
+    views.removeIf(view -> !view.isOpen());
+    views.add(new ZnodeView(byKey.view(), maxReplacedBytes));
+    return views.getLast();
   }
 
   long count() {
@@ -144,6 +158,6 @@ final class Znodes {
   }
 
   long sizeBytes() {
-    return sizeBytes;
+    return sizeBytes + acls.sizeBytes();
   }
 }

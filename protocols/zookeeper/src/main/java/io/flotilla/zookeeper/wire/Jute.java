@@ -4,9 +4,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
@@ -32,7 +34,7 @@ public final class Jute {
 
   /** Writes records one after the other. */
   public static final class Writer {
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
+    private final Buffer bytes = new Buffer();
     private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
 
     public Writer write(Record record) {
@@ -46,25 +48,47 @@ public final class Jute {
 
     /** Begins a list with so many items, or a text with so many bytes. */
     public void writeCount(int count) {
-      bytes.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(count).array());
+      bytes.withRoomFor(Integer.BYTES).putInt(count);
     }
 
-    public Writer writeText(String text) {
-      byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-      writeCount(encoded.length);
-      bytes.writeBytes(encoded);
+    /** The text is the rest of these bytes, in UTF-8. */
+    public Writer writeText(byte[] encoded, int start) {
+      writeCount(encoded.length - start);
+      bytes.write(encoded, start, encoded.length - start);
       return this;
     }
 
     public int sizeBytes() {
-      return bytes.size();
+      return bytes.content.position();
     }
 
     /** Returns what was written, and begins again. */
     public byte[] take() {
-      byte[] written = bytes.toByteArray();
-      bytes.reset();
+      byte[] written = Arrays.copyOf(bytes.content.array(), sizeBytes());
+      bytes.content.clear();
       return written;
+    }
+  }
+
+  /** The locks of a {@code ByteArrayOutputStream} would take most of the time of a long list. */
+  private static final class Buffer extends OutputStream {
+    ByteBuffer content = ByteBuffer.allocate(128);
+
+    @Override
+    public void write(int value) {
+      withRoomFor(1).put((byte) value);
+    }
+
+    @Override
+    public void write(byte[] source, int start, int length) {
+      withRoomFor(length).put(source, start, length);
+    }
+
+    ByteBuffer withRoomFor(int bytes) {
+      if (content.remaining() < bytes) {
+        content = ByteBuffer.allocate(Math.max(2 * content.capacity(), content.position() + bytes)).put(content.flip());
+      }
+      return content;
     }
   }
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.flotilla.raft.machine.StateView;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Bodies;
 import io.flotilla.zookeeper.wire.Bodies.Part;
@@ -331,11 +332,71 @@ class TreeStateMachineTest {
   @Test
   void aReplicaSaysSoIfItNoLongerHasAPosition() throws IOException {
     TreeDriver small = new TreeDriver(200);
-    small.write(small.open(), createZnode("/a", PERSISTENT), createZnode("/b", PERSISTENT));
+    small.write(small.open(), createZnode("/a", PERSISTENT), createZnode("/" + "b".repeat(100), PERSISTENT));
 
     assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(0)))).contains(new TreeReply.Forgotten(2));
     assertThat(changesAfter(small, 1)).hasSize(2);
     assertThat(small.restored().ask(new TreeQuery.ChangesAfter(Position.after(1)))).contains(new TreeReply.Forgotten(2));
+  }
+
+  @Test
+  void theEndOfASessionIsRememberedEvenIfItExceedsTheHistory() {
+    TreeDriver small = new TreeDriver(1_000);
+    Attachment owner = small.open();
+    IntStream.range(0, 100).forEach(number -> small.write(owner, createZnode("/" + number, EPHEMERAL)));
+
+    small.apply(new TreeCommand.Close(owner));
+    small.write(small.open(), createZnode("/later", PERSISTENT));
+
+    assertThat(changesAfter(small, 100)).hasSize(202);
+  }
+
+  @Test
+  void znodesShareAnAclUntilTheLastOfThemEnds() {
+    List<ACL> acl = List.of(new ACL(31, new Id("digest", "user:" + "x".repeat(1_000))));
+    tree.write(session, setData("/", 0));
+    long emptyBytes = tree.summary().sizeBytes();
+
+    IntStream.range(0, 10).forEach(number ->
+        tree.write(session, operation(Opcode.CREATE, Bodies.of(new CreateRequest("/" + number, null, acl, PERSISTENT)))));
+    assertThat(tree.summary().sizeBytes() - emptyBytes).isBetween(2_000L, 3_000L);
+
+    IntStream.range(0, 10).forEach(number -> tree.write(session, delete("/" + number)));
+    tree.write(session, setData("/", 0));
+    assertThat(tree.summary().sizeBytes()).isEqualTo(emptyBytes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "3, false"})
+  void aCheckEndsIfTooMuchOfItsViewIsReplaced(int replaced, boolean lasts) {
+    TreeDriver small = new TreeDriver(new TreeStateMachine(TreeStateMachine.Limits.USUAL, 2_500));
+    Attachment writer = small.open();
+    IntStream.range(0, 3).forEach(number -> small.write(writer, createZnode("/" + number, PERSISTENT), setData("/" + number, 1_000)));
+    var expected = StateView.hashesOf(small.machine);
+    try (StateView view = new StateView()) {
+      small.machine.offerForCheck(view);
+
+      IntStream.range(0, 30).forEach(number -> small.write(writer, setData("/" + number % replaced, 1_000)));
+
+      if (lasts) {
+        assertThat(view.hashes(_ -> { })).isEqualTo(expected);
+      } else {
+        assertThatThrownBy(() -> view.hashes(_ -> { })).hasMessage(ZnodeView.TOO_LARGE);
+      }
+    }
+  }
+
+  @Test
+  void manySmallWritesAskForASnapshotUntilOneIsTaken() throws IOException {
+    Run.Operation[] writes = Collections.nCopies(1_000, setData("/", 0)).toArray(Run.Operation[]::new);
+    IntStream.range(0, 99).forEach(_ -> tree.write(session, writes));
+    assertThat(tree.machine.isReplaySlow()).isFalse();
+
+    tree.write(session, writes);
+    assertThat(tree.machine.isReplaySlow()).isTrue();
+
+    assertThat(tree.restored().machine.isReplaySlow()).isFalse();
+    assertThat(tree.machine.isReplaySlow()).isFalse();
   }
 
   @Test
