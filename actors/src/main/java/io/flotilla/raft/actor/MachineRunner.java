@@ -10,6 +10,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.StateMachineActor.AnswerParked;
 import io.flotilla.raft.actor.StateMachineActor.Apply;
 import io.flotilla.raft.actor.StateMachineActor.ApplyOnly;
+import io.flotilla.raft.actor.StateMachineActor.GrowCache;
 import io.flotilla.raft.actor.StateMachineActor.Progressed;
 import io.flotilla.raft.actor.StateMachineActor.Query;
 import io.flotilla.raft.actor.StateMachineActor.Report;
@@ -23,6 +24,7 @@ import io.flotilla.raft.actor.StateMachineActor.WaitingProposal;
 import io.flotilla.raft.actor.StateMachineActor.WaitingQuery;
 import io.flotilla.raft.actor.StateMachineActor.Work;
 import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.raft.machine.IndexCache;
 import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
@@ -56,12 +58,14 @@ final class MachineRunner {
   /** On a node, the services choose the machine of each group. */
   private final StateMachine machine;
   private final Optional<Spilling> spilling;
+  private final Optional<IndexCache> cache;
   private final ActorRef<? super Report> peer;
   private final Executor hashing;
   private final Set<WaitingQuery> parked = new LinkedHashSet<>();
   /** The queries that were parked or have got their answer since the actor last set its timers. */
   private final List<WaitingQuery> parkedOrAnswered = new ArrayList<>();
   private long lastApplied;
+  private boolean hasReportedSmallCache;
   /** Since the last report. */
   private long answeredReads;
   /** How much more the tree has grown since the last report than the commands were long. */
@@ -71,6 +75,7 @@ final class MachineRunner {
     this.replica = replica;
     this.machine = replica.self().isWitness() ? new WitnessMachine() : replica.stateMachines().get();
     this.spilling = machine.spilling();
+    this.cache = spilling.filter(IndexCache.class::isInstance).map(IndexCache.class::cast);
     this.peer = peer;
     this.hashing = hashing;
   }
@@ -86,7 +91,7 @@ final class MachineRunner {
       case Query(var queries) -> areInMemory(queries);
       case AnswerParked _     -> areInMemory(parked);
       case Apply apply        -> isSmallAndInMemory(apply);
-      case Restore _, ApplyOnly _, TakeSnapshot _, ReportProgress _, WaitEnded _ -> false;
+      case Restore _, ApplyOnly _, TakeSnapshot _, ReportProgress _, GrowCache _, WaitEnded _ -> false;
     };
   }
 
@@ -142,6 +147,7 @@ final class MachineRunner {
       case Query query               -> onQuery(query, operation);
       case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
       case ReportProgress _          -> onReportProgress();
+      case GrowCache _               -> onGrowCache();
       case WaitEnded(var waiting)    -> onWaitEnded(waiting);
     }
   }
@@ -317,9 +323,32 @@ final class MachineRunner {
     peer.tell(new SnapshotTaken(lastApplied, spill.isPresent() ? new SpilledContent(content, spill.get()) : content));
   }
 
+  boolean wantsToGrowCache() {
+    return cache.isPresent() && cache.get().wantsToGrowCache(replica.budget().cacheRoomBytes());
+  }
+
+  /** The room may have shrunk since this work was planned. */
+  private void onGrowCache() {
+    long roomBytes = replica.budget().cacheRoomBytes();
+    cache.filter(it -> it.wantsToGrowCache(roomBytes)).ifPresent(it -> it.growCache(roomBytes));
+  }
+
+  /** Returns its size. */
+  private long fit(IndexCache index) {
+    long roomBytes = replica.budget().cacheRoomBytes();
+    long sizeBytes = index.shrinkCacheTo(roomBytes);
+    if (!hasReportedSmallCache && index.isCacheTooSmall(roomBytes)) {
+      hasReportedSmallCache = true;
+      LOG.info("{} has more keys than fit into its cache of {} KiB. The others are slower. A larger heap gives it more room", replica,
+          roomBytes >> 10);
+    }
+    return sizeBytes;
+  }
+
   private void onReportProgress() {
+    long cacheBytes = cache.isPresent() ? fit(cache.get()) : 0;
     peer.tell(new Progressed(lastApplied, machine.sizeBytes(), spilling.map(Spilling::usage).orElse(Spilling.Usage.NONE),
-        answeredReads, machine.alarm(), machine.commandCheck()));
+        cacheBytes, machine instanceof SlowWork judge && judge.isReplaySlow(), answeredReads, machine.alarm(), machine.commandCheck()));
     answeredReads = 0;
     unforeseenBytes = 0;
   }

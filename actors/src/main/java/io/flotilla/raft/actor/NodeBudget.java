@@ -1,5 +1,6 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.raft.machine.IndexCache;
 import io.flotilla.raft.machine.Spilling;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,8 @@ public final class NodeBudget {
   /** The parts of the state that a spill could free, and that spills are writing. */
   private final AtomicLong treeBytes = new AtomicLong();
   private final AtomicLong frozenBytes = new AtomicLong();
+  /** Not a part of the state. */
+  private final AtomicLong cacheBytes = new AtomicLong();
   /** The committed entries that wait for state machines with records on disk. */
   private final AtomicLong unappliedBytes = new AtomicLong();
 
@@ -66,8 +69,16 @@ public final class NodeBudget {
    * be full although a spill could make room. But it has a floor, because each spill also writes that other state.
    */
   private long treeLimitBytes() {
-    long leftBytes = settings.maxStateBytes() - (stateBytes.get() - treeBytes.get() - frozenBytes.get());
-    return Math.clamp(leftBytes / 2, settings.maxTreeBytes() / 8, settings.maxTreeBytes() - lentBytes());
+    return Math.clamp(leftForTreesBytes() / 2, settings.maxTreeBytes() / 8, settings.maxTreeBytes() - lentBytes());
+  }
+
+  private long leftForTreesBytes() {
+    return settings.maxStateBytes() - (stateBytes.get() - treeBytes.get() - frozenBytes.get());
+  }
+
+  /** The room of an {@link IndexCache}. The trees need twice their limit, because new ones grow during a spill. */
+  long cacheRoomBytes() {
+    return Math.clamp(leftForTreesBytes() - 2 * settings.maxTreeBytes(), 0, freeStateBytes());
   }
 
   /** The log that leaders keep for followers takes memory of the trees, because the node's budgets leave no other. */
@@ -93,8 +104,9 @@ public final class NodeBudget {
     private long ownKeptBytes;
     private Spilling.Usage records = Spilling.Usage.NONE;
     private boolean canSpill;
-    // Other replicas use these three.
+    // Other replicas use these four.
     private volatile long ownTreeBytes;
+    private volatile long ownCacheBytes;
     private final Runnable onSpillDue;
     private final AtomicBoolean isNotified = new AtomicBoolean();
 
@@ -123,16 +135,25 @@ public final class NodeBudget {
       records = latest;
       this.canSpill = canSpill;
       isNotified.set(false);
-      if (areTreesTooLarge()) {
+      if (areTreesTooLarge() || cacheBytes.get() > cacheRoomBytes()) {
         notifyOthers();
       }
     }
 
-    /** An idle replica would not notice that its tree must be spilled. */
+    /** Call this before {@link #useRecords}. */
+    void useCache(long newBytes) {
+      if (newBytes != ownCacheBytes) {
+        cacheBytes.addAndGet(newBytes - ownCacheBytes);
+        ownCacheBytes = newBytes;
+      }
+    }
+
+    /** An idle replica would not notice that its tree must be spilled, or that its cache must shrink. */
     private void notifyOthers() {
-      long shareBytes = equalShareBytes();
+      long shareBytes = areTreesTooLarge() ? equalShareBytes() : Long.MAX_VALUE;
       for (Share other : replicas) {
-        if (other != this && other.ownTreeBytes >= shareBytes && other.isNotified.compareAndSet(false, true)) {
+        boolean hasTooMuch = other.ownTreeBytes >= shareBytes || other.ownCacheBytes > cacheRoomBytes();
+        if (other != this && hasTooMuch && other.isNotified.compareAndSet(false, true)) {
           other.onSpillDue.run();
         }
       }
@@ -217,6 +238,7 @@ public final class NodeBudget {
     void close() {
       useKept(0);
       use(0, 0);
+      useCache(0);
       useRecords(Spilling.Usage.NONE, false);
       useUnapplied(0);
       useUnwritten(0);

@@ -493,8 +493,10 @@ public final class RaftPeer {
     budget.use(stateSizeBytes, commands.inFlightBytes());
     reads.onAnswered(progressed.answeredReads());
     RaftState next = progressed.lastApplied() > state.lastApplied() ? withApplied(state, progressed.lastApplied()) : state;
+    budget.useCache(progressed.cacheBytes());
     budget.useRecords(progressed.records(), snapshotCycle.canSpill(next, progressed.records()));
     pushBack.onApplied(progressed.lastApplied());
+    snapshotCycle.useSlowReplay(progressed.isReplaySlow());
     snapshotCycle.maybeBegin(next, stateSizeBytes);
     return running(next);
   }

@@ -6,6 +6,7 @@ import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.Reclamation.Status;
+import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ final class SnapshotCycle {
   private long bytesSinceSnapshot;
   private long bytesUnderWay;
   private boolean underWay;
+  private boolean isReplaySlow;
   /** Since the last saved snapshot of a state machine with records on disk. */
   private int failedSpills;
 
@@ -62,6 +64,11 @@ final class SnapshotCycle {
     for (LogEntry entry : entries) {
       bytesSinceSnapshot += entry.sizeBytes();
     }
+  }
+
+  /** See {@link SlowWork#isReplaySlow}. */
+  void useSlowReplay(boolean isSlow) {
+    isReplaySlow = isSlow;
   }
 
   /** Whether a snapshot could spill the state machine's tree now. */
@@ -141,14 +148,14 @@ final class SnapshotCycle {
 
   /**
    * The log since the last snapshot must be at least as large as the state. So the disk writes at most two bytes for each byte of the log, and a
-   * replica reads at most twice its state when it starts.
+   * replica reads at most twice its state when it starts. Only the state machine can ask for an earlier snapshot.
    */
   private boolean isDue(RaftState state, long stateSizeBytes) {
     RaftGroupSettings settings = replica.settings();
     long entries = state.lastApplied() - state.snapshotIndex();
     boolean enough = entries >= settings.snapshotAfterEntries()
         || (settings.snapshotAfterBytes() > 0 && bytesSinceSnapshot >= settings.snapshotAfterBytes());
-    return settings.snapshotAfterEntries() > 0 && enough && entries > 0 && bytesSinceSnapshot >= stateSizeBytes;
+    return settings.snapshotAfterEntries() > 0 && enough && entries > 0 && (bytesSinceSnapshot >= stateSizeBytes || isReplaySlow);
   }
 
   /**

@@ -51,6 +51,8 @@ final class SnapshotTransfers {
   /** It is time to look for files that no transfer needs any longer. */
   enum Tidy implements Event { INSTANCE }
 
+  private record Bundled(SavedSnapshot snapshot, SnapshotBundle bundle) {}
+
   /** The only chunk of each snapshot for a witness. */
   private static final Optional<Chunk> NO_CONTENT = Optional.of(new Chunk(new byte[0], true));
   private static final Duration TIDY_DELAY = Duration.ofSeconds(5);
@@ -74,6 +76,8 @@ final class SnapshotTransfers {
   /** Completed when the last chunk is stored. Each chunk waits for the one before it, so they are stored in order. */
   private CompletableFuture<Void> spooled = CompletableFuture.completedFuture(null);
   private boolean hasSpooledFiles;
+  /** The threads that read chunks use it. */
+  private volatile Optional<Bundled> latestBundle = Optional.empty();
 
   SnapshotTransfers(ActorContext<RaftPeer.Command> context, TimerScheduler<RaftPeer.Command> timers, ReplicaSpec replica,
       ActorRef<RaftLog.Command> log, Predicate<PeerId> wasFull) {
@@ -262,10 +266,21 @@ final class SnapshotTransfers {
       if (content.isEmpty() || content.get().files().isPresent() != snapshot.hasFiles()) { // It is being deleted.
         return Optional.empty();
       }
-      return new SnapshotBundle(content.get()).read(offset, (int) Math.min(replica.settings().catchUpMessageBytes(), maxBytes));
+      return bundleOf(snapshot, content.get()).read(offset, (int) Math.min(replica.settings().catchUpMessageBytes(), maxBytes));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** To list and measure all files for each chunk would take quadratic time. */
+  private SnapshotBundle bundleOf(SavedSnapshot snapshot, StoredContent content) throws IOException {
+    Optional<Bundled> known = latestBundle.filter(bundled -> bundled.snapshot().equals(snapshot));
+    if (known.isPresent()) {
+      return known.get().bundle();
+    }
+    SnapshotBundle bundle = new SnapshotBundle(content);
+    latestBundle = snapshot.hasFiles() ? Optional.of(new Bundled(snapshot, bundle)) : Optional.empty();
+    return bundle;
   }
 
   private long write(InstallSnapshot chunk) {

@@ -71,6 +71,9 @@ final class StateMachineActor {
   /** Answered by {@link Progressed}. */
   enum ReportProgress implements Work { INSTANCE }
 
+  /** One step follows each task while the cache has room. So it also grows under load, and never delays a request by more. */
+  enum GrowCache implements Work { INSTANCE }
+
   record WaitEnded(WaitingQuery parked) implements Work {}
 
   private record TaskEnded(Optional<Throwable> failure) implements Command {}
@@ -88,8 +91,8 @@ final class StateMachineActor {
   sealed interface Report extends RaftPeer.Command {}
 
   /** One report may cover many commands. {@code answeredReads} counts the reads answered since the previous report. */
-  record Progressed(long lastApplied, long stateSizeBytes, Spilling.Usage records, long answeredReads,
-      Optional<StateMachine.Alarm> alarm, CommandCheck check) implements Report {}
+  record Progressed(long lastApplied, long stateSizeBytes, Spilling.Usage records, long cacheBytes, boolean isReplaySlow,
+      long answeredReads, Optional<StateMachine.Alarm> alarm, CommandCheck check) implements Report {}
 
   record SnapshotTaken(long lastIncludedIndex, SnapshotContent content) implements Report {}
 
@@ -195,6 +198,9 @@ final class StateMachineActor {
     }
     task = Optional.empty();
     updateTimers();
+    if (runner.wantsToGrowCache() && !waiting.contains(GrowCache.INSTANCE)) {
+      waiting.add(GrowCache.INSTANCE);
+    }
   }
 
   private void updateTimers() {

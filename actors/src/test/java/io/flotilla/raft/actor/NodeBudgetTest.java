@@ -63,6 +63,19 @@ class NodeBudgetTest {
   }
 
   @Test
+  void aCacheHasWhatTheTreesCannotNeedAndShrinksEvenIfItsReplicaIsIdle() {
+    one.useCache(2 * MIB);
+    useTree(one, MIB, 0, 0);
+    assertThat(node.cacheRoomBytes()).isEqualTo(2 * MIB);
+    assertThat(node.freeStateBytes()).isEqualTo(9 * MIB);
+
+    useTree(other, 0, 0, MIB / 2);
+
+    assertThat(node.cacheRoomBytes()).isEqualTo(3 * MIB / 2);
+    assertThat(notifications).isEqualTo(1);
+  }
+
+  @Test
   void treesSpillSoonerIfOtherStateTakesTheirRoom() {
     useTree(one, 2 * MIB, 0, 7 * MIB);
     assertThat(one.isSpillDue()).isTrue();

@@ -18,6 +18,10 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   /** A start reads and replays logs of about twice this size. */
   private static final long MAX_MEMTABLE_BYTES = 2L << 30;
   private static final long MIN_CACHE_BYTES = 1 << 20;
+  private static final int CACHE_HEAP_SHARE = 16;
+  private static final long MIN_AUTO_CACHE_BYTES = 64 << 20;
+  /** Enough for the indexes and filters of some 100 GB. The page cache holds the records. */
+  private static final long MAX_AUTO_CACHE_BYTES = 1 << 30;
   private static final long MIN_SEGMENT_BYTES = 64 << 10;
   /** A start holds one segment in the heap. */
   private static final long MAX_SEGMENT_BYTES = 32 << 20;
@@ -49,7 +53,9 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
 
   /** The size of the cache for records on disk. */
   static long cacheBytes(Config systemConfig) {
-    return SettingsReader.ofBlock(systemConfig, AREA).size("cache-size", MIN_CACHE_BYTES, Long.MAX_VALUE);
+    SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
+    return reader.isAuto("cache-size") ? Math.clamp(Runtime.getRuntime().maxMemory() / CACHE_HEAP_SHARE, MIN_AUTO_CACHE_BYTES, MAX_AUTO_CACHE_BYTES)
+        : reader.size("cache-size", MIN_CACHE_BYTES, Long.MAX_VALUE);
   }
 
   static BlobUse blobUse(Config systemConfig) {

@@ -10,15 +10,12 @@ import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.EtcdError;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -37,12 +34,17 @@ final class Feed {
     void onChanged(long firstRevision, long lastRevision);
   }
 
+  private record Revisions(long first, long last) {
+    Revisions stretchedOver(Revisions other) {
+      return new Revisions(Math.min(first, other.first), Math.max(last, other.last));
+    }
+  }
+
   private final Pages pages;
   private final Self self;
   private final Pacer pacer;
   private final Set<Listener> all = new LinkedHashSet<>();
-  private final Map<ByteBuffer, Set<Listener>> byKey = new HashMap<>();
-  private final Set<Listener> ofRanges = new LinkedHashSet<>();
+  private final ListenerIndex index = new ListenerIndex();
   private Set<Runnable> afterNextPage = new LinkedHashSet<>();
   private Position position = Position.startOf(1);
   private boolean isReading;
@@ -66,9 +68,7 @@ final class Feed {
   /** {@code knownRevision} is one that the store has reached. A feed that was resting begins there. */
   void add(Listener listener, long knownRevision) {
     all.add(listener);
-    KeySpan keys = listener.keys();
-    (keys.isOneKey() ? byKey.computeIfAbsent(ByteBuffer.wrap(keys.start()), _ -> new LinkedHashSet<>()) : ofRanges)
-        .add(listener);
+    index.add(listener);
     if (!isReading) {
       position = Position.after(knownRevision);
       read();
@@ -77,9 +77,7 @@ final class Feed {
 
   void remove(Listener listener) {
     all.remove(listener);
-    ofRanges.remove(listener);
-    byKey.computeIfPresent(ByteBuffer.wrap(listener.keys().start()),
-        (_, those) -> those.remove(listener) && those.isEmpty() ? null : those);
+    index.remove(listener);
   }
 
   /**
@@ -108,25 +106,32 @@ final class Feed {
   private CompletionStage<Void> onPage(EtcdReply reply) {
     long firstRevision = position.revision();
     position = reply instanceof Changes page ? page.next() : Position.startOf(((Swept) reply).floor());
-    // If the changes are gone, any key may have been among them.
-    Set<Listener> woken = reply instanceof Changes page ? concernedBy(page.changes()) : new LinkedHashSet<>(all);
-    woken.forEach(listener -> listener.onChanged(firstRevision, begunRevision()));
+    if (reply instanceof Changes page) {
+      wakeConcerned(page.changes());
+    } else { // The changes are gone, so any key may have been among them.
+      List.copyOf(all).forEach(listener -> listener.onChanged(firstRevision, begunRevision()));
+    }
     List<Runnable> due = List.copyOf(afterNextPage);
     afterNextPage = new LinkedHashSet<>();
     return pacer.forEach(due, 0, Runnable::run);
   }
 
-  private Set<Listener> concernedBy(List<Change> changes) {
-    NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
-    changes.forEach(change -> keys.add(change.entry().key()));
-    Set<Listener> concerned = new LinkedHashSet<>();
-    keys.forEach(key -> concerned.addAll(byKey.getOrDefault(ByteBuffer.wrap(key), Set.of())));
-    for (Listener listener : ofRanges) {
-      byte[] nearest = keys.ceiling(listener.keys().start());
-      if (nearest != null && listener.keys().contains(nearest)) {
-        concerned.add(listener);
+  /** Each listener gets the revisions of its own keys. Otherwise each would read the whole page again. */
+  private void wakeConcerned(List<Change> changes) {
+    NavigableMap<byte[], Revisions> byKey = new TreeMap<>(Arrays::compareUnsigned);
+    for (Change change : changes) {
+      long revision = change.entry().modRevision();
+      byKey.merge(change.entry().key(), new Revisions(revision, revision), Revisions::stretchedOver);
+    }
+    for (Listener listener : index.near(byKey.keySet())) {
+      KeySpan keys = listener.keys();
+      Revisions own = null;
+      for (Revisions ofKey : (keys.hasEnd() ? byKey.subMap(keys.start(), keys.end()) : byKey.tailMap(keys.start())).values()) {
+        own = own == null ? ofKey : own.stretchedOver(ofKey);
+      }
+      if (own != null) {
+        listener.onChanged(own.first, own.last);
       }
     }
-    return concerned;
   }
 }

@@ -2,36 +2,39 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
-import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.OptionalLong;
-import java.util.SequencedMap;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
 
 /** Remembers how many keys follow a page of a list. Otherwise each of its further pages would count them all again. */
 final class KnownCounts {
   private static final int MAX_ENTRIES = 256;
   private static final int MAX_SPAN_BYTES = 4096;
 
-  private record Place(Position at, ByteBuffer start, ByteBuffer end) {
-    Place(Position at, KeySpan keys) {
-      this(at, ByteBuffer.wrap(keys.start()), ByteBuffer.wrap(keys.end()));
-    }
-  }
+  record Count(Position at, KeySpan keys, long number) {}
 
   /** The oldest first. */
-  private final SequencedMap<Place, Long> counts = new LinkedHashMap<>();
+  private final Deque<Count> counts = new ArrayDeque<>();
 
-  OptionalLong find(Position at, KeySpan keys) {
-    Long count = counts.get(new Place(at, keys));
-    return count == null ? OptionalLong.empty() : OptionalLong.of(count);
+  /** The count of the smallest span that has these keys and their end. Other nodes may have served the pages in between. */
+  Optional<Count> findAround(Position at, KeySpan keys) {
+    Count nearest = null;
+    for (Count count : counts) {
+      boolean isAround = count.at.equals(at) && Arrays.equals(count.keys.end(), keys.end()) && count.keys.contains(keys.start());
+      if (isAround && (nearest == null || nearest.keys.contains(count.keys.start()))) {
+        nearest = count;
+      }
+    }
+    return Optional.ofNullable(nearest);
   }
 
   void remember(Position at, KeySpan keys, long count) {
     if (keys.sizeBytes() <= MAX_SPAN_BYTES) {
-      counts.putLast(new Place(at, keys), count);
+      counts.add(new Count(at, keys, count));
     }
     if (counts.size() > MAX_ENTRIES) {
-      counts.pollFirstEntry();
+      counts.removeFirst();
     }
   }
 }

@@ -22,6 +22,7 @@ import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveResponse;
 import io.flotilla.etcd.wire.ResponseHeader;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -65,7 +66,10 @@ final class LeaseCalls {
         outcome instanceof Outcome.LeaseFound found
             ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
             : new LeaseResponse(context.header(((Outcome.LeaseMissing) outcome).revision()), id, 0));
-    return call.inTurn(() -> renewed.thenCompose(response -> call.write(Body.of(response))));
+    // The next answer need not wait until this one has left. Otherwise each would take a system call of its own.
+    CompletableFuture<CompletionStage<Void>> written = new CompletableFuture<>();
+    return call.inTurn(() -> renewed.thenAccept(response -> written.complete(call.write(Body.of(response)))))
+        .thenCompose(_ -> written.getNow(completedFuture(null)));
   }
 
   CompletionStage<Body> timeToLive(Call call, LeaseTimeToLiveRequest request) {

@@ -9,7 +9,7 @@ import io.flotilla.etcd.store.EtcdQuery.Scan;
 import io.flotilla.etcd.store.EtcdReply.Encoded;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,7 +26,7 @@ final class StreamedRange {
   private final KnownCounts counts;
   private final int field;
   private final boolean maybeStale;
-  private final OptionalLong knownCount;
+  private final Optional<KnownCounts.Count> known;
   private final Scan scan;
 
   private long keys;
@@ -45,9 +45,9 @@ final class StreamedRange {
     this.counts = counts;
     this.field = field;
     this.maybeStale = maybeStale;
-    knownCount = asked.moment() instanceof AtRevision(long revision) && revision > 0 && asked.filter().equals(Filter.NONE)
-        ? counts.find(Position.after(revision), asked.keys()) : OptionalLong.empty();
-    scan = asked.countingAll(knownCount.isEmpty());
+    known = asked.moment() instanceof AtRevision(long revision) && revision > 0 && asked.filter().equals(Filter.NONE)
+        ? counts.findAround(Position.after(revision), asked.keys()) : Optional.empty();
+    scan = asked.countingAll(known.isEmpty());
     untaken = scan.keys();
     unsent = scan.keys();
   }
@@ -59,7 +59,7 @@ final class StreamedRange {
       call.hold(kept.readyBytes());
       long revision = first.revision();
       Position at = first.at();
-      return survey(first, isKept).thenApply(_ -> listingOf(revision, at, kept));
+      return survey(first, isKept).thenCompose(_ -> count(at)).thenApply(count -> listingOf(revision, at, count, kept));
     });
   }
 
@@ -74,16 +74,25 @@ final class StreamedRange {
       unsentEntries += page.entries();
       unsentBytes += page.sizeBytes();
     }
-    if (page.next().isEmpty() || (taken == scan.limit() && knownCount.isPresent())) {
+    if (page.next().isEmpty() || (taken == scan.limit() && known.isPresent())) {
       return completedFuture(null);
     }
     Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken);
     return pages.encoded(call, new EncodedScan(rest, field, true), maybeStale).thenCompose(next -> survey(next, false));
   }
 
-  private Listing listingOf(long revision, Position at, Body kept) {
-    long count = knownCount.orElse(keys);
-    boolean hasMore = scan.limit() > 0 && knownCount.orElse(matching) > taken;
+  private CompletionStage<Long> count(Position at) {
+    if (known.isEmpty()) {
+      return completedFuture(keys);
+    }
+    KeySpan between = new KeySpan(known.get().keys().start(), scan.keys().start());
+    return between.isEmpty() ? completedFuture(known.get().number())
+        : new StreamedRange(pages, call, counts, scan.continuedIn(between, at).withLimit(0), field, maybeStale).list()
+            .thenApply(passed -> known.get().number() - passed.count());
+  }
+
+  private Listing listingOf(long revision, Position at, long count, Body kept) {
+    boolean hasMore = scan.limit() > 0 && (known.isPresent() ? count : matching) > taken;
     if (hasMore && scan.filter().equals(Filter.NONE)) {
       counts.remember(at, untaken, count - taken);
     }

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 abstract class PortCall implements Incoming, Sink {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
+  private static final int TINY_BYTES = 64;
   /**
    * An error can follow so few unsent bytes. More of them are dropped, because the gateway no longer counts their
    * memory.
@@ -272,8 +273,13 @@ abstract class PortCall implements Incoming, Sink {
     return isRunning ? written : completedFuture(null);
   }
 
+  /** A stream may have hundreds of renewals open. If each tiny answer visited them all, their cost would be quadratic. */
   private void addUnsent(long bytes) {
+    boolean wasWaiting = unsentBytes > 0;
     unsentBytes += bytes;
+    if (wasWaiting && unsentBytes > 0 && Math.abs(bytes) <= TINY_BYTES) {
+      return;
+    }
     for (Share share : passed) {
       share.setAwaitsClient(unsentBytes > 0);
       if (bytes < 0) {

@@ -6,6 +6,10 @@ import java.util.Optional;
 
 /** Makes one page of the log, for a watcher or for a gateway's feed. */
 final class ChangePage {
+  /** A page turns to the index if this share of its visits has found no change in the log. */
+  private static final int PROBED_SHARE = 64;
+
+  private final ChangeReader log;
   private final Versions versions;
   private final EtcdQuery.ReadChanges query;
   private final PageLimits limits;
@@ -13,8 +17,9 @@ final class ChangePage {
   private int visits;
   private long bytes;
 
-  private ChangePage(Versions versions, EtcdQuery.ReadChanges query, PageLimits limits) {
-    this.versions = versions;
+  private ChangePage(KeySpace space, EtcdQuery.ReadChanges query, PageLimits limits) {
+    this.log = space.log;
+    this.versions = space.versions;
     this.query = query;
     this.limits = limits;
   }
@@ -27,15 +32,33 @@ final class ChangePage {
     if (!query.from().isBefore(space.end())) {
       return Optional.empty();
     }
-    ChangePage page = new ChangePage(space.versions, query, limits);
-    Position next = space.versions.visitLog(query.from(),
-        Position.after(Math.min(query.lastRevision(), space.revision())), page::take);
+    ChangePage page = new ChangePage(space, query, limits);
+    Position next = page.readBefore(Position.after(Math.min(query.lastRevision(), space.revision())));
     return Optional.of(new EtcdReply.Changes(page.changes, next));
+  }
+
+  /** A watcher of a few keys finds its changes in the index. Otherwise each one that resumes would read all others' changes. */
+  private Position readBefore(Position to) {
+    int probes = Math.ceilDiv(limits.visits(), PROBED_SHARE);
+    Position next = log.visit(query.from(), to, change -> (visits < probes || !changes.isEmpty()) && take(change));
+    if (next.equals(to) || !changes.isEmpty()) {
+      return next;
+    }
+    Optional<List<Position>> positions = log.positionsOf(query.keys(), next, to, limits.visits());
+    if (positions.isEmpty()) {
+      return log.visit(next, to, this::take);
+    }
+    for (Position position : positions.get()) {
+      if (!take(log.at(position))) {
+        return position;
+      }
+    }
+    return to;
   }
 
   /** The previous value of a recent change may be on disk. */
   static boolean needsNoDisk(KeySpace space, EtcdQuery.ReadChanges query) {
-    return !query.from().isBefore(space.end()) || (!query.wanted().previous() && space.versions.isRecent(query.from()));
+    return !query.from().isBefore(space.end()) || (!query.wanted().previous() && space.log.isRecent(query.from()));
   }
 
   private boolean take(Change change) {

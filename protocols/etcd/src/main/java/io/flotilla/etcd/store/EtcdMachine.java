@@ -7,6 +7,7 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.IndexCache;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.StateParts;
@@ -30,18 +31,20 @@ public final class EtcdMachine implements StateMachine {
   private static final int MAX_MEMBERS = 10_000;
   /** The markers of swept rows are small, so they alone would not cause the spill that frees the disk. */
   private static final long SWEPT_BYTES_FOR_A_SPILL = 64 << 20;
+  private static final int CACHE_STEPS_PER_PAGE = 4;
   private static final Outcome CLOSED = new Outcome.Refused(Outcome.Reason.CLOSED);
 
   private final PageLimits limits;
   private final byte[] alarmCommand;
   private final LayersSpilling spilling = new RowsOnDisk();
-  private MachineState state = MachineState.empty();
+  private MachineState state;
   private int level = Level.FIRST;
   /** Since the latest spill. Not a part of the replicated state. */
   private long sweptBytes;
 
   public EtcdMachine(PageLimits limits) {
     this.limits = limits;
+    state = MachineState.empty(limits);
     alarmCommand = EtcdCommand.CODEC.encode(new EtcdCommand.Expire(limits.visits()));
   }
 
@@ -210,7 +213,7 @@ public final class EtcdMachine implements StateMachine {
   public void restore(InputStream content) throws IOException {
     Optional<SnapshotFiles> ofContent = spilling.takeFiles();
     spilling.close();
-    state = MachineState.empty();
+    state = MachineState.empty(limits);
     state.read(content, ofContent);
   }
 
@@ -224,7 +227,7 @@ public final class EtcdMachine implements StateMachine {
     return Optional.of(spilling);
   }
 
-  private final class RowsOnDisk extends LayersSpilling {
+  private final class RowsOnDisk extends LayersSpilling implements IndexCache {
     RowsOnDisk() {
       super(() -> state.space().rows, () -> true);
     }
@@ -267,6 +270,27 @@ public final class EtcdMachine implements StateMachine {
         }
       }
       return true;
+    }
+
+    @Override
+    public long shrinkCacheTo(long roomBytes) {
+      state.space().newest.shrinkTo(roomBytes);
+      return state.space().newest.sizeBytes();
+    }
+
+    @Override
+    public boolean wantsToGrowCache(long roomBytes) {
+      return state.space().rows.isOnDisk() && state.space().newest.wanted(roomBytes).isPresent();
+    }
+
+    @Override
+    public boolean isCacheTooSmall(long roomBytes) {
+      return state.space().rows.isOnDisk() && state.space().newest.unknownOf(KeySpan.ALL).isPresent() && !wantsToGrowCache(roomBytes);
+    }
+
+    @Override
+    public void growCache(long roomBytes) {
+      state.space().versions.growCache(roomBytes, Math.ceilDiv(limits.visits(), CACHE_STEPS_PER_PAGE));
     }
 
     @Override

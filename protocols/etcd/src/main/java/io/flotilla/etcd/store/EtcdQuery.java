@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The queries of the group. A query that names a position has the same reply at every replica. It waits at a replica
- * that has not reached the position.
+ * The queries of the group. A query that names a position finds the same at every replica, but its pages may end at
+ * different places. It waits at a replica that has not reached the position.
  */
 public sealed interface EtcdQuery {
   RecordCodec<EtcdQuery> CODEC = RecordCodec.of(EtcdQuery.class);

@@ -7,8 +7,13 @@ import java.util.List;
 
 /** The keys with their history, and the leases. Changes belong to the next revision, until {@link #endRevision}. */
 final class KeySpace {
+  /** So the simulation, with its small pages, also has several blocks. */
+  private static final int BLOCKS_PER_PAGE = 16;
+
   final LayeredRecords<byte[]> rows = new LayeredRecords<>(new BytesForm());
-  final Versions versions = new Versions(rows);
+  final NewestVersions newest;
+  final Versions versions;
+  final ChangeReader log = new ChangeReader(rows);
   final Leases leases = new Leases(rows);
 
   /** An empty store is at revision 1. */
@@ -17,6 +22,11 @@ final class KeySpace {
   private Compaction compaction = Compaction.NONE;
   private FloorSweep floorSweep = FloorSweep.NONE;
   private long timeMillis;
+
+  KeySpace(PageLimits limits) {
+    newest = new NewestVersions(Math.min(NewestVersions.USUAL_BLOCK_BYTES, limits.pageBytes() / BLOCKS_PER_PAGE));
+    versions = new Versions(rows, newest);
+  }
 
   long revision() {
     return end.revision() - 1;
@@ -112,7 +122,7 @@ final class KeySpace {
       return 0;
     }
     List<Change> changes = new ArrayList<>();
-    Position next = versions.visitLog(compaction.swept(), Position.startOf(compaction.sweepLimit()),
+    Position next = log.visit(compaction.swept(), Position.startOf(compaction.sweepLimit()),
         change -> changes.size() < maxChanges && changes.add(change));
     long freedBytes = 0;
     for (Change change : changes) {
@@ -137,7 +147,7 @@ final class KeySpace {
       return 0;
     }
     List<Change> changes = new ArrayList<>();
-    Position next = versions.visitLog(hasBegun ? floorSweep.next() : first, afterFloor,
+    Position next = log.visit(hasBegun ? floorSweep.next() : first, afterFloor,
         change -> changes.size() < maxChanges && changes.add(change));
     long freedBytes = changes.stream().mapToLong(versions::dropPrevious).sum();
     usage = usage.without(freedBytes);
@@ -148,7 +158,7 @@ final class KeySpace {
   /** Under a quota, nothing is little. Otherwise a user with a small one could delete all keys, and still be unable to write. */
   private boolean hasReplacedLittle(Position from, Position to) {
     List<Change> changes = new ArrayList<>();
-    Position next = versions.visitLog(from, to, change -> changes.size() < FloorSweep.MAX_KEPT_CHANGES && changes.add(change));
+    Position next = log.visit(from, to, change -> changes.size() < FloorSweep.MAX_KEPT_CHANGES && changes.add(change));
     long bytes = changes.stream().flatMap(change -> change.previous().stream()).mapToLong(Entry::dataBytes).sum();
     boolean isMetered = changes.stream().flatMap(change -> change.previous().stream()).anyMatch(versions::isMetered);
     return next.equals(to) && bytes <= FloorSweep.MAX_KEPT_BYTES && !isMetered;
@@ -167,6 +177,7 @@ final class KeySpace {
   /** Drops all keys, their history and all leases. */
   void clear() {
     rows.clear(Rows.ALL);
+    newest.shrinkTo(0);
     versions.meters.onUnknownChange(Rows.ALL);
     leases.all().forEach(lease -> leases.remove(lease.id()));
     usage = Usage.NONE;

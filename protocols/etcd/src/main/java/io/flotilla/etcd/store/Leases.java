@@ -74,6 +74,9 @@ final class Leases {
 
   /** The lease's keys from this one on, in their order. The list ends once it has {@code maxBytes}. */
   List<byte[]> keysOf(long id, byte[] from, long maxBytes) {
+    if (find(id).filter(lease -> lease.keys() > 0).isEmpty()) {
+      return List.of();
+    }
     List<byte[]> keys = new ArrayList<>();
     Span span = Rows.leasedFrom(id, from);
     try (RecordsView<byte[]> view = rows.read(span)) {

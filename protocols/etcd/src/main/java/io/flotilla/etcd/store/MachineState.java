@@ -33,8 +33,8 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
   record LastPart(boolean hasFiles, long revision, long timeMillis, Usage usage, Compaction compaction, Import latestImport,
       List<Sessions.Session> sessions, SortedMap<String, String> members) implements Part {}
 
-  static MachineState empty() {
-    KeySpace space = new KeySpace();
+  static MachineState empty(PageLimits limits) {
+    KeySpace space = new KeySpace(limits);
     return new MachineState(space, new Loader(space), new Sessions(), new TreeMap<>());
   }
 

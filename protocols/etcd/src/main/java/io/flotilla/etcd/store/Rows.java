@@ -1,11 +1,16 @@
 package io.flotilla.etcd.store;
 
+import io.flotilla.codec.ByteReader;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.raft.machine.layers.Span;
+import java.io.IOError;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
- * The keys of the rows in which the store keeps its changes. They are a part of the stored format.
+ * The rows in which the store keeps its changes. They are a part of the stored format.
  *
  * <pre>
  * i KEY 0 0 ~POSITION    the Version of a change, so the newest version of a key comes first
@@ -121,5 +126,39 @@ final class Rows {
 
   private static byte[] positioned(byte kind, Position position) {
     return ByteBuffer.allocate(1 + POSITION_BYTES).put(kind).putLong(position.revision()).putInt(position.number()).array();
+  }
+
+  // The contents. These methods read what the codecs of Versions have written, whose reflection would slow down each scan.
+
+  static Version versionOf(byte[] row) {
+    try {
+      ByteReader in = new ByteReader(row);
+      Version version = readVersion(in);
+      in.expectEnd();
+      return version;
+    } catch (MalformedException malformed) {
+      throw damageOf(malformed);
+    }
+  }
+
+  static Change changeOf(Position position, byte[] row) {
+    try {
+      ByteReader in = new ByteReader(row);
+      Entry entry = new Entry(in.readBytes(), position, readVersion(in));
+      Optional<Entry> previous = in.readByte() == 0 ? Optional.empty()
+          : Optional.of(new Entry(entry.key(), new Position(in.readSignedLong(), in.readSignedInt()), readVersion(in)));
+      in.expectEnd();
+      return new Change(entry, previous);
+    } catch (MalformedException malformed) {
+      throw damageOf(malformed);
+    }
+  }
+
+  private static Version readVersion(ByteReader in) throws MalformedException {
+    return new Version(in.readSignedLong(), in.readSignedLong(), in.readSignedLong(), in.readSignedInt());
+  }
+
+  private static IOError damageOf(MalformedException malformed) {
+    return new IOError(new CorruptedDataException("A row of etcd's keys is malformed: " + malformed.getMessage()));
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes one page of a scan. */
-final class ScanPage {
+final class ScanPage implements NewestVersions.Visitor {
   private final Versions versions;
   private final EtcdQuery.Scan scan;
   private final PageLimits limits;
@@ -40,15 +40,29 @@ final class ScanPage {
       case EtcdQuery.AtRevision(long revision) -> revision <= 0 ? space.end() : Position.after(revision);
       case EtcdQuery.AtPosition(var position) -> position;
     };
-    return scan.keys().isOneKey() && space.versions.findsInMemory(scan.keys().start(), at);
+    return scan.keys().isOneKey() && space.versions.findsValueInMemory(scan.keys().start(), at);
   }
 
   private EtcdReply read(KeySpace space, Position at) {
-    Optional<byte[]> next = versions.visit(scan.keys(), at, this::take);
+    Optional<byte[]> next = versions.visit(scan.keys(), at, this);
     return new EtcdReply.Scanned(space.revision(), at, entries, keys, matching, next);
   }
 
-  private boolean take(Entry entry) {
+  /** A count costs as much as one key. So where the page ends depends on the cache, and only the sum of the pages does not. */
+  @Override
+  public boolean takesCount(int count) {
+    boolean onlyCounts = entries.size() >= scan.limit() && scan.countsAll() && scan.filter().equals(EtcdQuery.Filter.NONE);
+    if (!onlyCounts || visits == limits.visits()) {
+      return false;
+    }
+    visits++;
+    keys += count;
+    matching += count;
+    return true;
+  }
+
+  @Override
+  public boolean test(Entry entry) {
     boolean isAtLimit = entries.size() >= scan.limit();
     if (visits++ == limits.visits() || (isAtLimit && !scan.countsAll())) {
       return false;

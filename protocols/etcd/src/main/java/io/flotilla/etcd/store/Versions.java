@@ -1,20 +1,15 @@
 package io.flotilla.etcd.store;
 
-import io.flotilla.codec.ByteReader;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
-import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.raft.machine.layers.LayeredRecords;
 import io.flotilla.raft.machine.layers.MergedScan;
 import io.flotilla.raft.machine.layers.RecordsView;
 import io.flotilla.raft.machine.layers.Span;
 import io.flotilla.raft.machine.meter.Amount;
 import io.flotilla.raft.machine.meter.Meters;
-import java.io.IOError;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,8 +19,8 @@ import java.util.function.Predicate;
 final class Versions {
   private static final RecordCodec<Version> VERSION = RecordCodec.of(Version.class);
   private static final RecordCodec<Logged> LOGGED = RecordCodec.of(Logged.class);
-  /** They cost about as much as a few seeks. */
-  private static final int KEYS_LEARNED_PER_MISS = 16;
+  /** An import stores versions beyond the store's own revision. */
+  private static final Position AFTER_ALL = Position.startOf(Long.MAX_VALUE);
 
   /** A row of the log. */
   record Logged(byte[] key, Version version, Optional<Replaced> replaced) {}
@@ -36,48 +31,50 @@ final class Versions {
   final Meters meters = new Meters(this::visitForMeters);
 
   private final LayeredRecords<byte[]> rows;
-  private final KeyFilter filter = new KeyFilter(KeyFilter.USUAL_CAPACITY);
+  private final NewestVersions newest;
 
-  Versions(LayeredRecords<byte[]> rows) {
+  Versions(LayeredRecords<byte[]> rows, NewestVersions newest) {
     this.rows = rows;
+    this.newest = newest;
   }
 
   // Reading
 
   /** The key's newest version before the position, which may be a deletion. */
   Entry find(byte[] key, Position at) {
+    if (newest.covers(key)) {
+      Entry cached = newest.find(key);
+      if (cached.position().isBefore(at)) {
+        return cached;
+      }
+    }
     Span span = Rows.indexBefore(key, at);
     byte[] recent = rows.firstKeyInTopLayer(span); // Older layers have only older versions, so the disk need not be read.
-    if (recent != null) {
-      return new Entry(key, Rows.positionInIndex(recent), versionOf(rows.get(recent)));
-    }
-    if (filter.isSurelyAbsent(key)) {
-      return Entry.absent(key);
-    }
-    Entry found = seek(key, span);
-    if (!found.exists() && rows.isOnDisk()) {
-      filter.wanted().ifPresent(wanted -> extendFilter(wanted, at));
-    }
-    return found;
+    return recent == null ? seek(key, span) : new Entry(key, Rows.positionInIndex(recent), Rows.versionOf(rows.get(recent)));
+  }
+
+  /** Whether {@link #find} needs no disk for the key's current version. */
+  boolean findsInMemory(byte[] key, Position end) {
+    return newest.covers(key) || isInTopLayer(key, end);
   }
 
   /** Whether {@link #find} and the value of its result need no disk. */
-  boolean findsInMemory(byte[] key, Position at) {
-    return rows.firstKeyInTopLayer(Rows.indexBefore(key, at)) != null || filter.isSurelyAbsent(key);
+  boolean findsValueInMemory(byte[] key, Position at) {
+    return isInTopLayer(key, at) || (newest.covers(key) && isAbsentAt(newest.find(key), at));
   }
 
-  private void extendFilter(KeySpan wanted, Position at) {
-    List<byte[]> keys = new ArrayList<>();
-    Optional<byte[]> next = visit(wanted, at, entry -> keys.size() < KEYS_LEARNED_PER_MISS && keys.add(entry.key()));
-    filter.learn(keys, next);
+  private static boolean isAbsentAt(Entry cached, Position at) {
+    return !cached.exists() && cached.position().isBefore(at);
+  }
+
+  private boolean isInTopLayer(byte[] key, Position at) {
+    return rows.firstKeyInTopLayer(Rows.indexBefore(key, at)) != null;
   }
 
   private Entry seek(byte[] key, Span span) {
     try (RecordsView<byte[]> view = rows.readAndCache(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
-      return scan.key() == null
-          ? Entry.absent(key)
-          : new Entry(key, Rows.positionInIndex(scan.key()), versionOf(scan.record()));
+      return scan.key() == null ? Entry.absent(key) : entryAt(scan, key);
     }
   }
 
@@ -87,15 +84,64 @@ final class Versions {
    *
    * @return the key that the visitor has refused. Empty if it has taken all
    */
-  Optional<byte[]> visit(KeySpan keys, Position at, Predicate<Entry> takes) {
+  Optional<byte[]> visit(KeySpan keys, Position at, NewestVersions.Visitor takes) {
     if (keys.isEmpty()) {
       return Optional.empty();
     }
     if (keys.isOneKey()) {
       return takes.test(find(keys.start(), at)) ? Optional.empty() : Optional.of(keys.start());
     }
+    try (CachedScan cached = new CachedScan(keys, at, takes)) {
+      Optional<byte[]> refused = newest.visit(keys, at, cached);
+      return refused.isPresent() ? refused : newest.unknownOf(keys).flatMap(rest -> visitIndex(rest, at, rows::readAndCache, takes));
+    }
+  }
+
+  /** Passes on the cached versions. For the keys that have changed since the position, it reads the index with one cursor. */
+  private final class CachedScan implements NewestVersions.Visitor, AutoCloseable {
+    private final KeySpan keys;
+    private final Position at;
+    private final NewestVersions.Visitor takes;
+    /** Both are null until the first key has changed. */
+    private RecordsView<byte[]> view;
+    private MergedScan<byte[]> scan;
+
+    CachedScan(KeySpan keys, Position at, NewestVersions.Visitor takes) {
+      this.keys = keys;
+      this.at = at;
+      this.takes = takes;
+    }
+
+    @Override
+    public boolean test(Entry cached) {
+      return takes.test(cached.position().isBefore(at) ? cached : earlierVersionOf(cached.key()));
+    }
+
+    @Override
+    public boolean takesCount(int count) {
+      return takes.takesCount(count);
+    }
+
+    private Entry earlierVersionOf(byte[] key) {
+      if (view == null) {
+        Span span = Rows.index(keys.from(key));
+        view = rows.readAndCache(span);
+        scan = view.open(span, MergedScan.Direction.UP);
+      }
+      return skipTo(scan, key, at);
+    }
+
+    @Override
+    public void close() {
+      if (view != null) {
+        view.close();
+      }
+    }
+  }
+
+  private Optional<byte[]> visitIndex(KeySpan keys, Position at, Function<Span, RecordsView<byte[]>> reader, Predicate<Entry> takes) {
     Span span = Rows.index(keys);
-    try (RecordsView<byte[]> view = rows.readAndCache(span)) {
+    try (RecordsView<byte[]> view = reader.apply(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
       while (scan.key() != null) {
         byte[] key = Rows.keyInIndex(scan.key());
@@ -109,24 +155,40 @@ final class Versions {
 
   /** Moves the scan from the first row of this key to that of the next one. */
   private static Entry passKey(MergedScan<byte[]> scan, byte[] key, Position at) {
-    if (!Rows.positionInIndex(scan.key()).isBefore(at)) {
-      Span earlier = Rows.indexBefore(key, at);
-      scan.skipTo(earlier.start());
-      if (scan.key() == null || !earlier.contains(scan.key())) {
-        return Entry.absent(key);
-      }
-    }
     byte[] row = scan.key();
-    Entry entry = new Entry(key, Rows.positionInIndex(row), versionOf(scan.record()));
+    Entry entry = Rows.positionInIndex(row).isBefore(at) ? entryAt(scan, key) : skipTo(scan, key, at);
     scan.skipTo(Rows.afterKeyOf(row));
     return entry;
+  }
+
+  /** Moves the scan to the key's newest version before the position, or beyond its rows. */
+  private static Entry skipTo(MergedScan<byte[]> scan, byte[] key, Position at) {
+    Span earlier = Rows.indexBefore(key, at);
+    scan.skipTo(earlier.start());
+    return scan.key() != null && earlier.contains(scan.key()) ? entryAt(scan, key) : Entry.absent(key);
+  }
+
+  private static Entry entryAt(MergedScan<byte[]> scan, byte[] key) {
+    return new Entry(key, Rows.positionInIndex(scan.key()), Rows.versionOf(scan.record()));
+  }
+
+  /** Gives the cache up to so many more keys. It must want some. */
+  void growCache(long roomBytes, int maxKeys) {
+    int[] learned = {0};
+    newest.coverUpTo(visitIndex(newest.wanted(roomBytes).orElseThrow(), AFTER_ALL, rows::read, entry -> {
+      boolean fits = learned[0]++ < maxKeys && newest.hasRoomFor(entry.key(), roomBytes);
+      if (fits) {
+        newest.learn(entry);
+      }
+      return fits;
+    }));
   }
 
   private void visitForMeters(Span span, Meters.Visitor visitor) {
     try (RecordsView<byte[]> view = rows.read(span)) {
       byte[] lastKey = null;
       for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
-        Entry entry = new Entry(Rows.keyInIndex(scan.key()), Rows.positionInIndex(scan.key()), versionOf(scan.record()));
+        Entry entry = entryAt(scan, Rows.keyInIndex(scan.key()));
         // An earlier step may have passed the newer versions of the first key.
         boolean isNewest = lastKey == null ? isNewest(entry) : !Arrays.equals(lastKey, entry.key());
         if (!visitor.takes(scan.key(), new Amount(meteredBytesOf(entry), isNewest && entry.exists() ? 1 : 0), Meters.ROW_WORK_BYTES)) {
@@ -146,64 +208,6 @@ final class Versions {
         : new Entry(entry.key(), entry.position(), entry.version(), rows.get(Rows.value(entry.position())));
   }
 
-  /**
-   * Offers the changes from one position to before another to the visitor, in their order and without values.
-   *
-   * @return the position of the change that the visitor has refused, or else {@code to}
-   */
-  Position visitLog(Position from, Position to, Predicate<Change> takes) {
-    Span span = new Span(Rows.log(from), Rows.log(to));
-    try (RecordsView<byte[]> view = rows.isOnDisk() && isRecent(from) ? rows.readTopLayer() : rows.read(span)) {
-      for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
-        Position position = Rows.positionInLog(scan.key());
-        Logged logged = loggedOf(scan.record());
-        Optional<Entry> previous =
-            logged.replaced().map(replaced -> new Entry(logged.key(), replaced.position(), replaced.version()));
-        if (!takes.test(new Change(new Entry(logged.key(), position, logged.version()), previous))) {
-          return position;
-        }
-      }
-      return to;
-    }
-  }
-
-  /**
-   * Whether there is a change at this position, and it was made after the latest spill. Then so were all later ones.
-   * Its row in the log does not prove that, because {@link #dropPrevious} rewrites old rows.
-   */
-  boolean isRecent(Position position) {
-    byte[] row = Rows.log(position);
-    return isInTopLayer(row) && isInTopLayer(Rows.index(loggedOf(rows.get(row)).key(), position));
-  }
-
-  private boolean isInTopLayer(byte[] row) {
-    return rows.firstKeyInTopLayer(new Span(row, KeySpan.successorOf(row))) != null;
-  }
-
-  /** Reads what {@link #VERSION} has written. Its reflection would take a quarter of a scan's time. */
-  private static Version versionOf(byte[] row) {
-    try {
-      ByteReader in = new ByteReader(row);
-      Version version = new Version(in.readSignedLong(), in.readSignedLong(), in.readSignedLong(), in.readSignedInt());
-      in.expectEnd();
-      return version;
-    } catch (MalformedException malformed) {
-      throw damageOf(malformed);
-    }
-  }
-
-  private static Logged loggedOf(byte[] row) {
-    try {
-      return LOGGED.decode(row);
-    } catch (MalformedException malformed) {
-      throw damageOf(malformed);
-    }
-  }
-
-  private static IOError damageOf(MalformedException malformed) {
-    return new IOError(new CorruptedDataException("A row of etcd's keys is malformed: " + malformed.getMessage()));
-  }
-
   // Writing
 
   /** Adds a change. {@code previous} is what {@link #find} returns at its position. */
@@ -220,7 +224,7 @@ final class Versions {
 
   /** Adds a version without a change in the log. */
   void store(Entry entry) {
-    filter.onStored(entry.key());
+    newest.onStored(entry);
     meter(entry, meteredBytesOf(entry), entry.exists() ? 1 : 0);
     rows.put(Rows.index(entry.key(), entry.position()), VERSION.encode(entry.version()));
     if (entry.value().length > 0) {
@@ -247,6 +251,7 @@ final class Versions {
   }
 
   private long remove(Entry entry) {
+    newest.onRemoved(entry);
     rows.remove(Rows.index(entry.key(), entry.position()));
     meter(entry, -meteredBytesOf(entry), 0);
     if (entry.version().valueBytes() > 0) {

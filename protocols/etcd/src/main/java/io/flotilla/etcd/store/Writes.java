@@ -30,8 +30,8 @@ record Writes(KeySpace space, Bounds bounds) {
   /** The operation must name single keys. */
   private boolean needsDisk(Operation operation) {
     return switch (operation) {
-      case Operation.Put put -> needsDisk(put.key());
-      case Operation.Delete(var keys) -> needsDisk(keys.start());
+      case Operation.Put put -> needsDisk(put.key(), put.keepsValue());
+      case Operation.Delete(var keys) -> needsDisk(keys.start(), false);
       case Operation.Read _ -> false;
       case Transaction nested -> needsDisk(nested.conditions());
     };
@@ -39,15 +39,15 @@ record Writes(KeySpace space, Bounds bounds) {
 
   private boolean needsDisk(List<Condition> conditions) {
     for (Condition condition : conditions) {
-      if (needsDisk(condition.keys().start())) {
+      if (needsDisk(condition.keys().start(), condition.subject() == Condition.Subject.VALUE)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean needsDisk(byte[] key) {
-    return !space.versions.findsInMemory(key, space.end());
+  private boolean needsDisk(byte[] key, boolean withValue) {
+    return !(withValue ? space.versions.findsValueInMemory(key, space.end()) : space.versions.findsInMemory(key, space.end()));
   }
 
   private Outcome runIfPermitted(Transaction transaction, List<KeySpan> permitted) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.etcd.store.EtcdReply.Outcomes;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.Outcome.Reason;
+import io.flotilla.raft.machine.IndexCache;
 import io.flotilla.raft.machine.Spilling;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -104,15 +105,18 @@ class EtcdMachineTest {
   }
 
   @Test
-  void afterAFewCreationsAMissingKeyNeedsNoDiskAndNoKeyIsLost() {
-    List<String> keys = IntStream.range(0, 100).mapToObj(number -> "key" + number).toList();
-    for (List<String> half : List.of(keys.subList(0, 50), keys.subList(50, 100))) {
-      half.forEach(key -> put(key, 1, 0));
-      var _ = machine.spilling().orElseThrow().freeze(null);
-    }
+  void withTheCacheAMissingKeyNeedsNoDiskButAValueDoes() {
+    put("old", 1, 0);
+    Spilling spilling = machine.spilling().orElseThrow();
+    var _ = spilling.freeze(null);
+    ((IndexCache) spilling).growCache(1 << 20);
+    Operation keep = new Operation.Put("old".getBytes(UTF_8), NONE, 0, true, false, false);
+    Condition ofValue = new Condition(KeySpan.only("old".getBytes(UTF_8)), Condition.Subject.VALUE, Condition.Relation.EQUAL, 0, new byte[1]);
 
     assertThat(isInMemory(get("missing"))).isTrue();
-    assertThat(keys).allMatch(key -> ((EtcdReply.Scanned) ask(get(key))).keys() == 1);
+    assertThat(isInMemory(get("old"))).isFalse();
+    assertThat(List.of(Transaction.of(keep), Transaction.when(ofValue, new Operation.Read(0)))).noneMatch(write ->
+        spilling.appliesFromMemory(EtcdCommand.CODEC.encode(new EtcdCommand.Batch(1, index + 1, BOUNDS, List.of(write)))));
   }
 
   @Test

@@ -52,6 +52,8 @@ final class EtcdStory {
   static final Duration SWEEP_DELAY = Duration.ofMillis(500);
   /** So even a few small keys need several pages. */
   static final PageLimits SMALL_PAGES = new PageLimits(300, 5);
+  /** For a scenario that would not work if its nodes spilled. In all others, they do with each odd seed. */
+  static final String IN_MEMORY = "flotilla.kv.records-in-memory = all";
   /** The temporary file of a snapshot is a real one. It has no name, and no effect on the order of events. */
   static final Path SPOOL = Path.of(System.getProperty("java.io.tmpdir"));
   private static final int NODES = 3;
@@ -90,6 +92,9 @@ final class EtcdStory {
   private EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes, Access access) {
     this.world = world;
     settings = new GatewaySettings(Duration.ofSeconds(3), 128, new Quota.Fixed(1_000), maxAnswerBytes, SWEEP_DELAY, Optional.empty());
+    if (world.seed() % 2 == 1 && !config.contains(IN_MEMORY)) {
+      world.recordLimits().mix();
+    }
     model = new ModelStore(world);
     kv = new KvClient(this);
     cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits, access));

@@ -108,7 +108,7 @@ final class KeyScenarios {
 
   /** A full group refuses puts. It accepts renewals, deletions and compactions, and then has room again by itself. */
   static void fullGroup(World world) {
-    EtcdStory story = new EtcdStory(world, PageLimits.USUAL, "flotilla.raft.max-state-size = 32 KiB");
+    EtcdStory story = new EtcdStory(world, PageLimits.USUAL, "flotilla.raft.max-state-size = 32 KiB, " + EtcdStory.IN_MEMORY);
     Node node = story.follower();
     LeaseClient leases = new LeaseClient(story);
     story.expectSuccess(leases.grant(node, 1, 60));

@@ -13,6 +13,7 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.etcd.store.Usage;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.world.World;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +38,7 @@ final class ObservedStore extends ObservedMachine {
     final List<EtcdCommand> commands = new ArrayList<>();
     private final Map<Long, Content> contents = new HashMap<>();
     private long latestIndex;
+    private int starts;
     /** The model knows no imports. */
     private boolean hasImport;
   }
@@ -46,16 +49,24 @@ final class ObservedStore extends ObservedMachine {
   private final World world;
   private final ModelStore model;
   private final Replicas replicas;
+  private final LimitedCache cache;
 
   ObservedStore(StateMachine store, World world, ModelStore model, Replicas replicas) {
     super(store);
     this.world = world;
     this.model = model;
     this.replicas = replicas;
+    cache = new LimitedCache(store.spilling().orElseThrow(), new SplittableRandom(31 * world.seed() + replicas.starts++));
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return Optional.of(cache);
   }
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
+    cache.onCommand();
     byte[] reply = super.apply(index, timeMillis, command);
     world.look(() -> {
       if (index > replicas.latestIndex) {

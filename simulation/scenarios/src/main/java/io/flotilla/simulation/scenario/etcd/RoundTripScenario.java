@@ -43,7 +43,7 @@ final class RoundTripScenario {
 
   RoundTripScenario(World world) {
     this.world = world;
-    story = new EtcdStory(world, new PageLimits(PageLimits.USUAL.pageBytes(), KEYS / 4), "", 64 << 20);
+    story = new EtcdStory(world, new PageLimits(PageLimits.USUAL.pageBytes(), KEYS / 4), EtcdStory.IN_MEMORY, 64 << 20);
     trips = new RoundTrips(world);
   }
 
