@@ -2,6 +2,7 @@ import module java.base;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.*;
 
@@ -10,7 +11,7 @@ final class LargeEtcd {
   private static final String ALL = "/registry/";
   private static final int VALUE_BYTES = 1000, KEYS_PER_TXN = 100, KEYS_PER_FOLDER = 1000, PAGE_KEYS = 500;
   private static final int TXNS_IN_FLIGHT = 4, CALLS_IN_FLIGHT = 16, RENEWALS_IN_FLIGHT = 1000;
-  private static final int GETS = 10_000, UPDATES = 20_000, LEASES = 50_000, LEASE_KEYS = 50_000, LEASE_SECONDS = 20;
+  private static final int GETS = 10_000, UPDATES = 20_000, LEASES = 50_000, LEASE_KEYS = 50_000, LEASE_SECONDS = 120;
   private static final int RESUMING = 300, RESUMED_CHANGES = 50_000, MISSED_WRITES = 300_000, WATCHERS = 20_000, EVENTS = 500;
   /** A prime above each number of keys, so its multiples visit each key once. */
   private static final long STRIDE = 2_654_435_761L;
@@ -38,6 +39,7 @@ final class LargeEtcd {
     switch (row) {
       case "load" -> stopwatch.time(() -> putAll(keys, number -> put(key(shuffled(number)))));
       case "miss" -> stopwatch.time(() -> putAll(MISSED_WRITES, _ -> put(key(random.nextInt(keys)))));
+      case "objects" -> putAll(keys, number -> configMap(shuffled(number)));
       case "get" -> stopwatch.time(this::get);
       case "update" -> stopwatch.time(this::update);
       case "count" -> stopwatch.timeMedian(5, () -> ZoneRow.expect("the count", (long) keys, range(prefix(ALL).setCountOnly(true)).getCount()));
@@ -105,7 +107,7 @@ final class LargeEtcd {
     ZoneRow.expect("the lease's keys", 0L, range(prefix("/leased/").setCountOnly(true)).getCount());
   }
 
-  /** Clients renew a lease three times in its TTL. So a system keeps up if it needs less than a third of that. */
+  /** Clients renew a lease three times in its TTL. So a system that needs 5 s can keep these leases alive with a TTL of 15 s. */
   private void renewLeases() throws Exception {
     long first = random.nextLong(1, 1L << 60);
     callAll("Lease/LeaseGrant", LEASES, 4 * CALLS_IN_FLIGHT,
@@ -173,6 +175,24 @@ final class LargeEtcd {
   private void compact() throws Exception {
     CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision()).setPhysical(true).build();
     stopwatch.time(() -> leader().start("KV/Compact", request).next());
+  }
+
+  // Kubernetes
+
+  /** In the form that the API server stores. To create them through that server would take minutes. */
+  private PutRequest.Builder configMap(int number) {
+    String namespace = "team-" + number / KEYS_PER_FOLDER;
+    String name = "object-" + number;
+    ByteString metadata = field(1, bytes(name)).concat(field(3, bytes(namespace))).concat(field(5, bytes(UUID.randomUUID().toString())));
+    ByteString text = bytes(Base64.getEncoder().encodeToString(ZoneRow.randomBytes(VALUE_BYTES * 3 / 4)));
+    ByteString object = field(1, metadata).concat(field(2, field(1, bytes("text")).concat(field(2, text))));
+    ByteString type = field(1, bytes("v1")).concat(field(2, bytes("ConfigMap")));
+    return PutRequest.newBuilder().setKey(bytes(ALL + "configmaps/" + namespace + "/" + name))
+        .setValue(bytes("k8s\0").concat(field(1, type)).concat(field(2, object)));
+  }
+
+  private static ByteString field(int number, ByteString content) {
+    return UnknownFieldSet.newBuilder().addField(number, UnknownFieldSet.Field.newBuilder().addLengthDelimited(content).build()).build().toByteString();
   }
 
   // Requests
