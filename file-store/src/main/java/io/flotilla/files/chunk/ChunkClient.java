@@ -6,7 +6,9 @@ import io.flotilla.files.platform.FilePlatform;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -35,15 +37,36 @@ public final class ChunkClient {
   public OptionalInt read(ChunkPort port, Piece group, byte[] buffer, int start) throws IOException {
     return ask(port, link -> {
       link.send(new Frame.Read(group));
-      Frame answer = link.receive();
-      if (answer instanceof Frame.Good(int length)) {
-        return OptionalInt.of(link.receiveBlocks(group, length, buffer, start));
-      }
-      if (answer instanceof Frame.Failed) {
-        return OptionalInt.empty();
-      }
-      throw FrameLink.unexpected(answer);
+      return receive(link, group, buffer, start);
     });
+  }
+
+  /** Reads block groups in one round trip, and returns those that are good. All requests must fit into a socket's buffer. */
+  public Map<Piece, byte[]> readAll(ChunkPort port, List<Piece> groups) throws IOException {
+    return ask(port, link -> {
+      for (Piece group : groups) {
+        link.send(new Frame.Read(group));
+      }
+      Map<Piece, byte[]> good = new HashMap<>();
+      for (Piece group : groups) {
+        byte[] buffer = new byte[group.storedBytes()];
+        if (receive(link, group, buffer, 0).orElse(0) == group.length()) {
+          good.put(group, buffer);
+        }
+      }
+      return good;
+    });
+  }
+
+  private static OptionalInt receive(FrameLink link, Piece group, byte[] buffer, int start) throws IOException {
+    Frame answer = link.receive();
+    if (answer instanceof Frame.Good(int length)) {
+      return OptionalInt.of(link.receiveBlocks(group, length, buffer, start));
+    }
+    if (answer instanceof Frame.Failed) {
+      return OptionalInt.empty();
+    }
+    throw FrameLink.unexpected(answer);
   }
 
   /** Empty if the node does not answer, or its disk is stalled. */

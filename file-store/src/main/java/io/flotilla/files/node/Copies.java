@@ -10,6 +10,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 
@@ -18,6 +20,10 @@ import java.util.concurrent.CancellationException;
  * not asked again. One thread uses it.
  */
 public final class Copies {
+  private interface RemoteRead<T> {
+    T run() throws IOException;
+  }
+
   private final FileNode node;
   private final Roster roster;
   private final List<String> chain;
@@ -54,6 +60,20 @@ public final class Copies {
     return good == group.length();
   }
 
+  /** Reads small pieces from one other node in one round trip. Those that the result lacks need {@link #read}. */
+  public Map<Piece, byte[]> readTogether(List<Piece> pieces) {
+    Optional<String> member = sources.stream().filter(source -> !source.equals(node.self())).findFirst();
+    Optional<ChunkPort> port = member.flatMap(roster::portOf);
+    if (port.isEmpty() || pieces.size() < 2) {
+      return Map.of();
+    }
+    Optional<Map<Piece, byte[]>> good = ask(port.get(), () -> node.client().readAll(port.get(), pieces));
+    if (good.isEmpty()) {
+      sources.remove(member.get());
+    }
+    return good.orElse(Map.of());
+  }
+
   public boolean prefersOwn() {
     return chain.contains(node.self()) && !node.local().isStalled();
   }
@@ -71,7 +91,8 @@ public final class Copies {
     if (member.equals(node.self())) {
       return noted(node.local().read(rest, buffer, start));
     }
-    return roster.portOf(member).map(port -> ask(port, rest, buffer, start)).orElse(OptionalInt.empty());
+    return roster.portOf(member).flatMap(port -> ask(port, () -> noted(node.client().read(port, rest, buffer, start))))
+        .orElse(OptionalInt.empty());
   }
 
   /** The member stays a source, because its other blocks may be readable. */
@@ -80,16 +101,17 @@ public final class Copies {
     return OptionalInt.of(good.orElse(0));
   }
 
-  private OptionalInt ask(ChunkPort port, Piece rest, byte[] buffer, int start) {
+  /** Empty if the node has not answered. */
+  private <T> Optional<T> ask(ChunkPort port, RemoteRead<T> read) {
     node.remoteReads().acquire(1);
     try {
-      return noted(node.client().read(port, rest, buffer, start));
+      return Optional.of(read.run());
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) { // The interrupt of a virtual thread closes its socket.
         throw new CancellationException("the read was interrupted");
       }
       node.avoided().add(port, failure.toString());
-      return OptionalInt.empty();
+      return Optional.empty();
     } finally {
       node.remoteReads().release(1);
     }

@@ -10,6 +10,7 @@ import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -21,6 +22,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Rebuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuilder.class);
+  /** So many pieces of one block take 2 MiB. */
+  private static final int PIECES_PER_TRIP = 32;
 
   /**
    * {@code unreadable} has the pieces without a good copy. Unless the new file {@code isPublished}, the node keeps its
@@ -53,9 +56,12 @@ final class Rebuilder {
     try (ChunkDisk.Replacement file = node.disk().replace(chunk.id())) {
       file.write(0, new ChunkHeader(chunk.id(), pieces.stream().mapToLong(Piece::storedBytes).sum()).encode(), ChunkHeader.BYTES);
       Copy copy = new Copy(chunk, hasFile, copies, file);
-      for (Piece piece : pieces) {
-        if (!copy.of(piece, mayBeLost.contains(piece))) {
-          unreadable.add(piece);
+      for (int first = 0; first < pieces.size(); first += PIECES_PER_TRIP) {
+        List<Piece> some = pieces.subList(first, Math.min(pieces.size(), first + PIECES_PER_TRIP));
+        for (Piece piece : copy.ofSmall(some)) {
+          if (!copy.of(piece, mayBeLost.contains(piece))) {
+            unreadable.add(piece);
+          }
         }
       }
       boolean isPublished = unreadable.isEmpty() || (mayBeLost.containsAll(unreadable) && copies.haveAllAnswered());
@@ -81,6 +87,27 @@ final class Rebuilder {
       this.file = file;
     }
 
+    /** Copies the pieces that have one block, and returns all others. With a round trip for each, a repair could take days. */
+    List<Piece> ofSmall(List<Piece> pieces) throws IOException {
+      Map<Piece, byte[]> good = hasFile ? Map.of()
+          : copies.readTogether(pieces.stream().filter(piece -> piece.length() <= Piece.BLOCK_BYTES).toList());
+      List<Piece> others = new ArrayList<>();
+      for (Piece piece : pieces) {
+        if (good.containsKey(piece)) {
+          write(piece, good.get(piece));
+          pace.after(piece.storedBytes());
+        } else {
+          others.add(piece);
+        }
+      }
+      return others;
+    }
+
+    private void write(Piece group, byte[] blocks) throws IOException {
+      file.write(group.offset(), blocks, group.storedBytes());
+      copiedBytes.add(group.storedBytes());
+    }
+
     /** Returns whether all blocks are good. With {@code salvages}, it copies each good one, also after a bad one. */
     boolean of(Piece piece, boolean salvages) throws IOException {
       int step = salvages ? Piece.BLOCK_BYTES : Blocks.GROUP_BYTES;
@@ -94,8 +121,7 @@ final class Rebuilder {
     private boolean ofGroup(Piece group) throws IOException {
       boolean isGood = copies.read(group, hasFile ? readOwn(group) : 0, buffer);
       if (isGood) {
-        file.write(group.offset(), buffer, group.storedBytes());
-        copiedBytes.add(group.storedBytes());
+        write(group, buffer);
       }
       pace.after(group.storedBytes());
       return isGood;
