@@ -12,10 +12,16 @@ import java.util.TreeMap;
  */
 final class ChangeLog {
   private static final int PAGE_BYTES = 1 << 20;
+  private static final long EXCESS_MILLIS = 60_000;
 
   private static final class Changes {
     final List<TreeChange> all = new ArrayList<>(2);
+    final long timeMillis;
     long sizeBytes;
+
+    Changes(long timeMillis) {
+      this.timeMillis = timeMillis;
+    }
   }
 
   private final long capacityBytes;
@@ -29,28 +35,24 @@ final class ChangeLog {
     forgottenUpTo = zxid;
   }
 
-  /**
-   * A zxid stays until later ones fill the capacity. Otherwise the end of a large session would be forgotten before any gateway
-   * has read it.
-   */
-  void addAll(List<TreeChange> changes) {
+  void addAll(List<TreeChange> changes, long timeMillis) {
     for (TreeChange change : changes) {
-      Changes ofZxid = byZxid.computeIfAbsent(change.zxid(), _ -> new Changes());
+      Changes ofZxid = byZxid.computeIfAbsent(change.zxid(), _ -> new Changes(timeMillis));
       int bytes = change.sizeBytes();
       ofZxid.all.add(change);
       ofZxid.sizeBytes += bytes;
       sizeBytes += bytes;
     }
-    while (!byZxid.isEmpty() && sizeBytes - byZxid.firstEntry().getValue().sizeBytes >= capacityBytes) {
+    while (sizeBytes > capacityBytes && mayForget(byZxid.firstEntry().getValue(), timeMillis)) {
       var oldest = byZxid.pollFirstEntry();
       forgottenUpTo = oldest.getKey();
       sizeBytes -= oldest.getValue().sizeBytes;
     }
   }
 
-  /** The memory that a large zxid takes beyond the capacity. */
-  long excessBytes() {
-    return Math.max(0, sizeBytes - capacityBytes - PAGE_BYTES);
+  /** One zxid may exceed the capacity for a while. Otherwise no gateway could read the end of a large session. */
+  private boolean mayForget(Changes oldest, long timeMillis) {
+    return sizeBytes - oldest.sizeBytes >= capacityBytes || timeMillis - oldest.timeMillis > EXCESS_MILLIS;
   }
 
   /** The next page, or empty if the tree is not beyond the position. */

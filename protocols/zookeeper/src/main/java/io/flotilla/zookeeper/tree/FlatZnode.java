@@ -29,6 +29,16 @@ record FlatZnode(byte[] data, List<Acl> acl, ZnodeKind kind, long createdZxid, l
 
   /** About its size in memory under this key, without the ACL. */
   long sizeBytes(byte[] key) {
-    return (long) OVERHEAD_BYTES + key.length + (data == null ? 0 : data.length);
+    return (long) OVERHEAD_BYTES + key.length + dataBytes();
+  }
+
+  int dataBytes() {
+    return data == null ? 0 : data.length;
+  }
+
+  /** The other may be null. */
+  @SuppressWarnings("ReferenceEquality") // An equal copy takes memory of its own.
+  int dataBytesSharedWith(FlatZnode other) {
+    return other != null && other.data == data ? dataBytes() : 0;
   }
 }

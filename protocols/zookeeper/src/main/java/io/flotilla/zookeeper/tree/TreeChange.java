@@ -17,7 +17,7 @@ public record TreeChange(long zxid, EventType type, String path, List<Acl> acl) 
     acl = List.copyOf(acl);
   }
 
-  /** At least the size in a reply, and about the size in memory. */
+  /** At least the size in a reply, and in memory. */
   public int sizeBytes() {
     return OVERHEAD_BYTES + Jute.sizeOf(path) + Acl.sizeBytes(acl);
   }

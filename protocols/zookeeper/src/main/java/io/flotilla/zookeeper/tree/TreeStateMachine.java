@@ -25,10 +25,10 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
   private static final int VIEW_HEAP_SHARE = 10;
   private static final int ANSWER_HEAP_SHARE = 32;
   private static final int LEVEL_THAT_LIMITS_ANSWERS = 3;
-  /** Less than this takes a few seconds to replay. */
+  /** Fewer writes take only a few seconds to replay. */
   private static final int SLOW_WRITES = 100_000;
-  private static final int SLOW_CREATES = 400_000;
-  private static final int ZNODES_PER_SLOW_WRITE = 4;
+  /** To replay a small write takes about as long as to restore this much of a tree. */
+  private static final int BYTES_PER_WRITE = 1024;
   private static final byte[] SWEEP = TreeCommand.CODEC.encode(new TreeCommand.Sweep());
 
   /**
@@ -53,7 +53,6 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
   private int level = Level.FIRST;
   /** At the latest snapshot. Not a part of the replicated state. */
   private long snapshotZxid;
-  private long snapshotZnodes;
 
   public TreeStateMachine(long historyBytes) {
     this(Limits.USUAL.withHistoryBytes(historyBytes));
@@ -77,7 +76,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
       TreeCommand command = TreeCommand.CODEC.decode(bytes, level);
       tree.setTime(timeMillis);
       byte[] reply = TreeReply.CODEC.encode(apply(index, command));
-      changes.addAll(tree.commit());
+      changes.addAll(tree.commit(), timeMillis);
       return reply;
     } catch (MalformedException malformed) {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
@@ -154,17 +153,9 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     return SlowRequests.isSlowQuery(tree, query);
   }
 
-  /** To replay a write takes several times as long as to restore a znode. A multi has only one zxid, so the growth counts too. */
   @Override
   public boolean isReplaySlow() {
-    long znodes = tree.znodes.count();
-    return tree.zxid() - snapshotZxid >= Math.max(SLOW_WRITES, znodes / ZNODES_PER_SLOW_WRITE)
-        || znodes - snapshotZnodes >= Math.max(SLOW_CREATES, snapshotZnodes);
-  }
-
-  private void noteSnapshot() {
-    snapshotZxid = tree.zxid();
-    snapshotZnodes = tree.znodes.count();
+    return tree.zxid() - snapshotZxid >= Math.max(SLOW_WRITES, sizeBytes() / BYTES_PER_WRITE);
   }
 
   @Override
@@ -181,7 +172,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public SnapshotContent snapshot() {
-    noteSnapshot();
+    snapshotZxid = tree.zxid();
     return TreeSnapshot.contentOf(tree);
   }
 
@@ -190,7 +181,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     view.clear();
     tree = Tree.initial(); // Otherwise the heap would hold two trees.
     tree = TreeSnapshot.read(content);
-    noteSnapshot();
+    snapshotZxid = tree.zxid();
     if (level >= Quotas.LEVEL) {
       var _ = tree.useQuotas();
     }
@@ -199,7 +190,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public long sizeBytes() {
-    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes() + changes.excessBytes();
+    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes();
   }
 
   @Override

@@ -21,11 +21,15 @@ final class ZnodeView {
     this.maxReplacedBytes = maxReplacedBytes;
   }
 
+  /** Either znode may be null. A change that is taken back gives the tree the view's data again. */
   @SuppressWarnings("ReferenceEquality") // An equal copy takes memory of its own.
-  void onReplaced(byte[] key, FlatZnode replaced) {
-    if (znodes.filter(view -> CopyOnWriteTree.get(view, key) == replaced).isPresent()) {
-      replacedBytes += replaced.sizeBytes(key) + SharedAcls.sizeOf(replaced.acl());
+  void onChange(byte[] key, FlatZnode previous, FlatZnode next) {
+    FlatZnode own = znodes.map(view -> CopyOnWriteTree.get(view, key)).orElse(null);
+    if (own == null) {
+      return;
     }
+    replacedBytes += own == previous ? own.sizeBytes(key) - own.dataBytes() + SharedAcls.sizeOf(own.acl()) : 0;
+    replacedBytes += own.dataBytesSharedWith(previous) - own.dataBytesSharedWith(next);
     if (replacedBytes > maxReplacedBytes) {
       close();
     }

@@ -20,16 +20,21 @@ import java.util.function.BiPredicate;
 /** The znodes by path, with two indexes: the ephemeral ones by session, and those that end on their own by time. */
 final class Znodes {
   private static final int BYTES_PER_INDEX_ENTRY = 112;
+  private static final int MANY_CHILDREN = 1_000;
 
   private final CopyOnWriteTree<FlatZnode> byKey = new CopyOnWriteTree<>();
   private final Map<Long, NavigableSet<String>> ephemerals = new HashMap<>();
   private final NavigableSet<Due> due = new TreeSet<>(Comparator.comparingLong(Due::timeMillis).thenComparing(Due::path));
   private final SharedAcls acls = new SharedAcls();
   private final List<ZnodeView> views = new ArrayList<>();
+  /** After a change, all sessions that watch a parent list it. Writes wait while a list is encoded. */
+  private Optional<ChildList> latestList = Optional.empty();
   private long ephemeralCount;
   private long sizeBytes;
 
   record Due(long timeMillis, String path) {}
+
+  private record ChildList(byte[] prefix, int count, byte[] names) {}
 
   /** Any text may be looked up. One with a zero character must not be mistaken for a key. */
   Optional<Znode> get(String path) {
@@ -43,23 +48,22 @@ final class Znodes {
     FlatZnode replaced = flat == null ? byKey.remove(key) : byKey.put(key, flat);
     Optional<Znode> previous = Optional.ofNullable(replaced).map(FlatZnode::toZnode);
     if (previous.isPresent()) {
-      release(key, replaced);
+      sizeBytes -= sizeOf(key, replaced);
+      acls.release(replaced.acl());
       unindex(path, previous.get());
     }
     if (next.isPresent()) {
       sizeBytes += sizeOf(key, flat);
       index(path, next.get());
     }
-    return previous;
-  }
-
-  private void release(byte[] key, FlatZnode replaced) {
-    sizeBytes -= sizeOf(key, replaced);
-    acls.release(replaced.acl());
+    if (previous.isPresent() != next.isPresent() && latestList.isPresent() && startsWith(key, latestList.get().prefix())) {
+      latestList = Optional.empty();
+    }
     if (!views.isEmpty()) {
-      views.forEach(view -> view.onReplaced(key, replaced));
+      views.forEach(view -> view.onChange(key, replaced, flat));
       views.removeIf(view -> !view.isOpen());
     }
+    return previous;
   }
 
   private void index(String path, Znode znode) {
@@ -86,8 +90,16 @@ final class Znodes {
   /** Writes the names of a znode's children in the order of their bytes, until the output exceeds the limit. Returns their number. */
   int writeChildren(String path, Jute.Writer out, int maxBytes) {
     byte[] prefix = Paths.childPrefixOf(path);
+    if (latestList.isPresent() && Arrays.equals(latestList.get().prefix(), prefix)) {
+      out.writeEncoded(latestList.get().names());
+      return latestList.get().count();
+    }
+    int start = out.sizeBytes();
     int[] count = {0};
     byKey.scan(prefix, (key, _) -> startsWith(key, prefix) && ++count[0] > 0 && out.writeText(key, prefix.length).sizeBytes() <= maxBytes);
+    if (count[0] >= MANY_CHILDREN && out.sizeBytes() <= maxBytes) {
+      latestList = Optional.of(new ChildList(prefix, count[0], out.copyFrom(start)));
+    }
     return count[0];
   }
 

@@ -58,13 +58,22 @@ public final class Jute {
       return this;
     }
 
+    /** Adds what {@link #copyFrom} has returned. */
+    public void writeEncoded(byte[] encoded) {
+      bytes.write(encoded, 0, encoded.length);
+    }
+
+    public byte[] copyFrom(int start) {
+      return Arrays.copyOfRange(bytes.content.array(), start, sizeBytes());
+    }
+
     public int sizeBytes() {
       return bytes.content.position();
     }
 
     /** Returns what was written, and begins again. */
     public byte[] take() {
-      byte[] written = Arrays.copyOf(bytes.content.array(), sizeBytes());
+      byte[] written = copyFrom(0);
       bytes.content.clear();
       return written;
     }

@@ -32,6 +32,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.GetChildrenRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -349,6 +350,19 @@ class TreeStateMachineTest {
     small.write(small.open(), createZnode("/later", PERSISTENT));
 
     assertThat(changesAfter(small, 100)).hasSize(202);
+    small.sweepAt(60_001);
+    assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(100))).orElseThrow()).isInstanceOf(TreeReply.Forgotten.class);
+  }
+
+  @Test
+  void aLongListOfChildrenFollowsEachChange() throws IOException {
+    Run.Operation list = operation(Opcode.GET_CHILDREN, Bodies.of(new GetChildrenRequest("/", false)));
+    IntStream.range(0, 1_100).forEach(number -> tree.write(session, createZnode("/" + number, PERSISTENT)));
+
+    for (Run.Operation change : List.of(setData("/5", 1), delete("/7"), createZnode("/5/child", PERSISTENT), createZnode("/new", EPHEMERAL))) {
+      tree.write(session, change);
+      assertThat(tree.read(session, list, list)).map(Answer::body).containsOnly(tree.restored().read(session, list).getFirst().body());
+    }
   }
 
   @Test
