@@ -57,7 +57,7 @@ public final class NodeBudget {
     return frozenBytes.get() > 0 || areTreesTooLarge();
   }
 
-  /** Adds a replica that starts. {@code onSpillDue} is called from any thread when other replicas need its memory. */
+  /** Adds a replica that starts. {@code onSpillDue} is called from any thread when other replicas need the memory of its tree or its cache. */
   Share open(Runnable onSpillDue) {
     Share share = new Share(onSpillDue);
     replicas.add(share);
@@ -129,8 +129,9 @@ public final class NodeBudget {
     /** Sets where the replica's records are. Its tree counts as other state unless a snapshot could spill it now. */
     void useRecords(Spilling.Usage latest, boolean canSpill) {
       long newTreeBytes = canSpill ? latest.treeBytes() : 0;
-      treeBytes.addAndGet(newTreeBytes - ownTreeBytes);
+      // In the other order, a tree that has just been frozen would for a moment take the room of the cache.
       frozenBytes.addAndGet(latest.frozenBytes() - records.frozenBytes());
+      treeBytes.addAndGet(newTreeBytes - ownTreeBytes);
       ownTreeBytes = newTreeBytes;
       records = latest;
       this.canSpill = canSpill;

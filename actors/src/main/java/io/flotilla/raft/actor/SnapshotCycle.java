@@ -147,8 +147,8 @@ final class SnapshotCycle {
   }
 
   /**
-   * The log since the last snapshot must be at least as large as the state. So the disk writes at most two bytes for each byte of the log, and a
-   * replica reads at most twice its state when it starts. Only the state machine can ask for an earlier snapshot.
+   * Unless its replay is slow, the log since the last snapshot must be at least as large as the state. So snapshots at most double the bytes that
+   * the disk writes, and a replica reads at most twice its state when it starts.
    */
   private boolean isDue(RaftState state, long stateSizeBytes) {
     RaftGroupSettings settings = replica.settings();

@@ -71,7 +71,7 @@ final class StateMachineActor {
   /** Answered by {@link Progressed}. */
   enum ReportProgress implements Work { INSTANCE }
 
-  /** One step follows each task while the cache has room. So it also grows under load, and never delays a request by more. */
+  /** One step follows each task while the cache has room. So it also grows under load, and a request waits for one step at most. */
   enum GrowCache implements Work { INSTANCE }
 
   record WaitEnded(WaitingQuery parked) implements Work {}

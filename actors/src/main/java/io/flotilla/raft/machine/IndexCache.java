@@ -2,7 +2,7 @@ package io.flotilla.raft.machine;
 
 /**
  * A {@link Spilling} that caches a part of its records on disk, in the memory that the node's state leaves free. That memory does
- * not count towards {@link StateMachine#sizeBytes}, so it limits the speed and never the size. No result may depend on the cache.
+ * not count towards {@link StateMachine#sizeBytes}, so it limits the speed and never the size. No command's result may depend on it.
  * It gets all of the free memory, so only one group of a node may have one.
  */
 public interface IndexCache {

@@ -98,6 +98,13 @@ public final class LayeredRecords<V> {
     return cursor.key() != null && span.contains(cursor.key()) && !form.isMarker(cursor.value()) ? cursor.key() : null;
   }
 
+  /** Whether the span has more than so many entries in the top layer. The markers of deleted keys count too. */
+  public boolean exceedsInTopLayer(Span span, int entries) {
+    int[] count = {0};
+    top.tree().scan(span.start(), (key, _) -> span.contains(key) && count[0]++ < entries);
+    return count[0] > entries;
+  }
+
   /** Deletes all records of the span. The time depends only on those in the top layer. */
   public void clear(Span span) {
     top.clear(span, isOnDisk());

@@ -1,6 +1,7 @@
 package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.etcd.gateway.GatewayMessage.ReleaseRoom;
 import io.flotilla.etcd.wire.Code;
@@ -37,6 +38,8 @@ final class Call {
   final AnswerShare memory;
   private final SequencedSet<Consumer<Code>> endActions = new LinkedHashSet<>();
   private CompletionStage<Void> turn = completedFuture(null);
+  /** The latest write of {@link #sendPromptly}. */
+  private CompletionStage<Void> promptWrite = completedFuture(null);
   /** The throttle reads it on other threads. */
   private volatile boolean isEnded;
 
@@ -75,6 +78,15 @@ final class Call {
       response.drop();
       return completedFuture(null);
     });
+  }
+
+  /**
+   * Sends a small response after the earlier ones, but does not wait until those have left. Otherwise each would take a system
+   * call. A failure does wait, because it would drop them.
+   */
+  CompletionStage<Void> sendPromptly(CompletionStage<Body> small) {
+    return inTurn(() -> small.exceptionallyCompose(failure -> promptWrite.thenCompose(_ -> failedFuture(failure)))
+        .thenAccept(body -> promptWrite = write(body))).thenCompose(_ -> promptWrite);
   }
 
   /** Runs the step when the earlier ones have ended, and lets later ones wait for it. If it fails, the call fails. */

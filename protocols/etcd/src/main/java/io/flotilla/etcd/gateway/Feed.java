@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,8 @@ final class Feed {
       return new Revisions(Math.min(first, other.first), Math.max(last, other.last));
     }
   }
+
+  private static final int MAX_KEYS_PER_LISTENER = 16;
 
   private final Pages pages;
   private final Self self;
@@ -124,14 +127,20 @@ final class Feed {
       byKey.merge(change.entry().key(), new Revisions(revision, revision), Revisions::stretchedOver);
     }
     for (Listener listener : index.near(byKey.keySet())) {
-      KeySpan keys = listener.keys();
-      Revisions own = null;
-      for (Revisions ofKey : (keys.hasEnd() ? byKey.subMap(keys.start(), keys.end()) : byKey.tailMap(keys.start())).values()) {
-        own = own == null ? ofKey : own.stretchedOver(ofKey);
-      }
-      if (own != null) {
-        listener.onChanged(own.first, own.last);
-      }
+      revisionsOf(listener.keys(), byKey, changes).ifPresent(own -> listener.onChanged(own.first, own.last));
     }
+  }
+
+  /** A span with many changed keys gets the revisions of the whole page. Otherwise many such listeners would hold the thread. */
+  private static Optional<Revisions> revisionsOf(KeySpan keys, NavigableMap<byte[], Revisions> byKey, List<Change> page) {
+    Revisions own = null;
+    int visits = 0;
+    for (Revisions ofKey : (keys.hasEnd() ? byKey.subMap(keys.start(), keys.end()) : byKey.tailMap(keys.start())).values()) {
+      if (++visits > MAX_KEYS_PER_LISTENER) {
+        return Optional.of(new Revisions(page.getFirst().entry().modRevision(), page.getLast().entry().modRevision()));
+      }
+      own = own == null ? ofKey : own.stretchedOver(ofKey);
+    }
+    return Optional.ofNullable(own);
   }
 }

@@ -17,7 +17,7 @@ final class KnownCounts {
   /** The oldest first. */
   private final Deque<Count> counts = new ArrayDeque<>();
 
-  /** The count of the smallest span that has these keys and their end. Other nodes may have served the pages in between. */
+  /** Of the counts with the same end, the one that starts last at or before these keys. Other nodes may have served the pages since. */
   Optional<Count> findAround(Position at, KeySpan keys) {
     Count nearest = null;
     for (Count count : counts) {

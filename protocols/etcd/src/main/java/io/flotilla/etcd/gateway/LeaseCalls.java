@@ -66,10 +66,7 @@ final class LeaseCalls {
         outcome instanceof Outcome.LeaseFound found
             ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
             : new LeaseResponse(context.header(((Outcome.LeaseMissing) outcome).revision()), id, 0));
-    // The next answer need not wait until this one has left. Otherwise each would take a system call of its own.
-    CompletableFuture<CompletionStage<Void>> written = new CompletableFuture<>();
-    return call.inTurn(() -> renewed.thenAccept(response -> written.complete(call.write(Body.of(response)))))
-        .thenCompose(_ -> written.getNow(completedFuture(null)));
+    return call.sendPromptly(renewed.thenApply(Body::of));
   }
 
   CompletionStage<Body> timeToLive(Call call, LeaseTimeToLiveRequest request) {

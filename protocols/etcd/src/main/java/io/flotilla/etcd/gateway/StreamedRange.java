@@ -45,7 +45,8 @@ final class StreamedRange {
     this.counts = counts;
     this.field = field;
     this.maybeStale = maybeStale;
-    known = asked.moment() instanceof AtRevision(long revision) && revision > 0 && asked.filter().equals(Filter.NONE)
+    boolean isPage = asked.limit() < Long.MAX_VALUE && asked.filter().equals(Filter.NONE);
+    known = isPage && asked.moment() instanceof AtRevision(long revision) && revision > 0
         ? counts.findAround(Position.after(revision), asked.keys()) : Optional.empty();
     scan = asked.countingAll(known.isEmpty());
     untaken = scan.keys();

@@ -33,8 +33,12 @@ record ChangeReader(LayeredRecords<byte[]> rows) {
   /** The positions of these keys' changes in that part of the log. Empty if it would take more than so many rows of the index. */
   Optional<List<Position>> positionsOf(KeySpan keys, Position from, Position to, int maxRows) {
     Span span = Rows.index(keys);
+    boolean isInTopLayer = isInTopLayerFrom(from);
+    if (isInTopLayer && rows.exceedsInTopLayer(span, maxRows)) { // The markers that a sweep leaves could hold an event loop.
+      return Optional.empty();
+    }
     List<Position> found = new ArrayList<>();
-    try (RecordsView<byte[]> view = isInTopLayerFrom(from) ? rows.readTopLayer() : rows.readAndCache(span)) {
+    try (RecordsView<byte[]> view = isInTopLayer ? rows.readTopLayer() : rows.readAndCache(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
       for (int visits = 0; scan.key() != null; visits++) {
         if (visits == maxRows) {

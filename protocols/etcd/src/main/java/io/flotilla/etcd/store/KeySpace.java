@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The keys with their history, and the leases. Changes belong to the next revision, until {@link #endRevision}. */
 final class KeySpace {
-  /** So the simulation, with its small pages, also has several blocks. */
+  /** The cache's blocks shrink with the pages, so that a simulation with a few keys has several. */
   private static final int BLOCKS_PER_PAGE = 16;
 
   final LayeredRecords<byte[]> rows = new LayeredRecords<>(new BytesForm());

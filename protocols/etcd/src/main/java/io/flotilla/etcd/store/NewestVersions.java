@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * keys, and falls if memory is short. It is not stored, so replicas differ in how much they cover.
  */
 final class NewestVersions {
-  /** A lookup passes half of a block. */
+  /** Larger blocks take less memory, but a lookup reads half of one. */
   static final int USUAL_BLOCK_BYTES = 2048;
   private static final byte[] LOWEST_KEY = {};
 
