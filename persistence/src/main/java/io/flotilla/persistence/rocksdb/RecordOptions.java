@@ -29,7 +29,7 @@ final class RecordOptions implements AutoCloseable {
   private static final long LEVEL_1_BYTES = 128 << 20;
   /** A compaction must fit into the space that a node keeps free. RocksDB would allow 25 files. */
   private static final long COMPACTION_BYTES = 128 << 20;
-  private static final long BLOCK_BYTES = 8 << 10;
+  private static final long BLOCK_BYTES = 4 << 10;
   /** Records cannot displace indexes and filters from this share of the cache. Without a share, their priority has no effect. */
   private static final double INDEX_SHARE = 0.5;
   private static final int AUTOMATIC_SHARDS = -1;
