@@ -15,7 +15,7 @@ final class LargeEtcd {
   private static final int RESUMING = 300, RESUMED_CHANGES = 50_000, MISSED_WRITES = 300_000, WATCHERS = 20_000, EVENTS = 500;
   /** A prime above each number of keys, so its multiples visit each key once. */
   private static final long STRIDE = 2_654_435_761L;
-  private static final Duration LIST_LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIST_LIMIT_PER_PAGE = Duration.ofMillis(30);
 
   private final Stopwatch stopwatch = new Stopwatch();
   private final SplittableRandom random = new SplittableRandom();
@@ -80,7 +80,7 @@ final class LargeEtcd {
 
   /** Returns the share of the pages that it has read within the limit. */
   private double listPages(int pages) throws IOException {
-    long endNanos = System.nanoTime() + LIST_LIMIT.toNanos();
+    long endNanos = System.nanoTime() + LIST_LIMIT_PER_PAGE.toNanos() * Math.max(pages, keys / PAGE_KEYS);
     RangeRequest.Builder request = prefix(ALL).setLimit(PAGE_KEYS);
     int page = 0;
     for (; page < pages && System.nanoTime() < endNanos; page++) {
