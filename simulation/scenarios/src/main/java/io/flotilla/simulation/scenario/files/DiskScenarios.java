@@ -4,6 +4,7 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
+import io.flotilla.simulation.scenario.RoundTrips;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -11,11 +12,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Disks that rot, fill up, hang, or belong to another cluster. */
 final class DiskScenarios {
   private static final String TABLE_ID = "table-id";
+  private static final int SMALL_OBJECTS = 300;
 
   private DiskScenarios() {}
 
@@ -84,6 +87,28 @@ final class DiskScenarios {
           .equals(List.of(Call.nameOf("damaged"))), "the damaged object is not reported");
       story.delete("damaged");
     }
+    story.on(story.anyNode(), service -> service.admin().beginCheck());
+    story.end();
+  }
+
+  /** A drain copies many small objects in few round trips. Each member has lost another one of them. */
+  static void smallObjectsMove(World world) {
+    int chunkBytes = 16 * 1024;
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare().withConfig("flotilla.files.chunk-size = " + chunkBytes));
+    Node leaving = world.node("n3");
+    List<Piece> pieces = IntStream.range(0, SMALL_OBJECTS).mapToObj(number -> story.put(leaving, "small" + number, 10)).toList();
+    story.put(leaving, "large", chunkBytes);
+    story.expect(() -> !story.laws.chunkOf(pieces.getLast()).isOpen(), "the chunk is not sealed");
+    Node target = world.node("n4");
+    target.start();
+    story.awaitReady();
+    IntStream.range(0, 3).forEach(number -> story.disk(world.node("n" + (number + 1))).rot(pieces.get(number)));
+    long sendsBefore = story.sendsOf(target);
+
+    story.operate(admin -> admin.drain(leaving.id(), story.settings.holdTime()));
+
+    long sends = story.sendsOf(target) - sendsBefore;
+    require(sends < SMALL_OBJECTS / 2, RoundTrips.LAW, "%d small objects take %d round trips", SMALL_OBJECTS, sends);
     story.on(story.anyNode(), service -> service.admin().beginCheck());
     story.end();
   }

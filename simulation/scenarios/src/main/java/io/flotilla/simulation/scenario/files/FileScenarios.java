@@ -31,7 +31,8 @@ public final class FileScenarios {
         new Scenario("FS20", "RightsToLock", world -> new LockRightsScenario(world).play()),
         new Scenario("FS21", "RenameWithOldVersions", FolderScenarios::renameWithOldVersions),
         new Scenario("FS22", "ChunkDiskHangs", DiskScenarios::diskHangs),
-        new Scenario("FS23", "QuotasOfBuckets", world -> new QuotaScenario(world).play()));
+        new Scenario("FS23", "QuotasOfBuckets", world -> new QuotaScenario(world).play()),
+        new Scenario("FS24", "SmallObjectsMove", DiskScenarios::smallObjectsMove));
   }
 
   public static Scenario swarm() {

@@ -163,6 +163,10 @@ final class FileStory {
     return started.get(node.id()).service;
   }
 
+  long sendsOf(Node node) {
+    return started.get(node.id()).threads.sends;
+  }
+
   void resetLinks(Node node) {
     world.event("reset the chunk connections of %s", node);
     started.get(node.id()).port.breakLinks();

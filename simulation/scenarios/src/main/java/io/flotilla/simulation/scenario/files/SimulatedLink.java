@@ -72,6 +72,7 @@ final class SimulatedLink implements Link {
       List<ByteBuffer> sent = List.copyOf(unflushed);
       unreadBytes += sent.stream().mapToLong(ByteBuffer::remaining).sum();
       unflushed.clear();
+      owner.sends++;
       transmit(() -> peer.received.addAll(sent));
     }
   }

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 /** The threads of one start of a node, as fibers. They stand still during a pause, and never continue after a crash. */
 final class SimulatedThreads implements Threads {
   final Node node;
+  /** How often these threads have flushed a link. */
+  long sends;
   private final Kernel kernel;
   private final int incarnation;
 
