@@ -2,11 +2,12 @@ package io.flotilla.kv.store;
 
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.StoredLease;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.StateParts;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -48,11 +49,13 @@ final class CheckedParts {
     });
   }
 
-  private static SnapshotContent ofLeases(List<StoredLease> leases, List<LeaseIndex.Entry> keys) {
+  private static SnapshotContent ofLeases(List<StoredLease> leases, CopyOnWriteTree.View<LeaseId> keys) {
     return PartWriter.content(out -> {
       out.writeAll(leases, SnapshotFormat.LEASE::encode);
-      keys.stream().sorted(Comparator.comparing(LeaseIndex.Entry::key))
-          .forEachOrdered(entry -> out.write(entry.key().utf8(), SnapshotFormat.LEASE_ID.encode(entry.lease())));
+      CopyOnWriteTree.scan(keys, (key, lease) -> {
+        out.write(key, SnapshotFormat.LEASE_ID.encode(lease));
+        return true;
+      });
     });
   }
 

@@ -23,7 +23,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +74,7 @@ final class SnapshotFormat {
   private sealed interface RecordSection {
     record InMemory(View<Versioned> records) implements RecordSection {}
 
-    record OnDisk(long count, List<LeaseIndex.Entry> leased) implements RecordSection {}
+    record OnDisk(long count, View<LeaseId> leased) implements RecordSection {}
 
     static RecordSection of(TreeStore store) {
       return store.isOnDisk() ? new OnDisk(store.count(), store.leases().view()) : new InMemory(store.allInMemory());
@@ -141,39 +140,47 @@ final class SnapshotFormat {
 
   private static void writeRecords(DataOutputStream out, View<Versioned> records) throws IOException {
     out.writeLong(records.count());
+    writeEach(records, (key, record) -> writeRecord(out, key, record));
+  }
+
+  private interface EntryWriter<V> {
+    void write(byte[] key, V value) throws IOException;
+  }
+
+  private static <V> void writeEach(View<V> entries, EntryWriter<V> writer) throws IOException {
     try {
-      CopyOnWriteTree.scan(records, (key, record) -> {
-        writeRecord(out, key, record);
-        return true;
+      CopyOnWriteTree.scan(entries, (key, value) -> {
+        try {
+          writer.write(key, value);
+          return true;
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
       });
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private static void writeRecord(DataOutputStream out, byte[] key, Versioned record) {
-    try {
-      writeBytes(out, key);
-      writeBytes(out, record.value());
-      out.writeLong(record.version());
-      out.writeLong(record.revision());
-      out.writeLong(record.createdRevision());
-      out.writeBoolean(record.lease().isPresent());
-      if (record.lease().isPresent()) {
-        writeBytes(out, LEASE_ID.encode(record.lease().get()));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private static void writeRecord(DataOutputStream out, byte[] key, Versioned record) throws IOException {
+    writeBytes(out, key);
+    writeBytes(out, record.value());
+    out.writeLong(record.version());
+    out.writeLong(record.revision());
+    out.writeLong(record.createdRevision());
+    out.writeBoolean(record.lease().isPresent());
+    if (record.lease().isPresent()) {
+      writeBytes(out, LEASE_ID.encode(record.lease().get()));
     }
   }
 
   private static void writeIndex(DataOutputStream out, RecordSection.OnDisk records) throws IOException {
     out.writeLong(records.count);
-    out.writeInt(records.leased.size());
-    for (LeaseIndex.Entry entry : records.leased.stream().sorted(Comparator.comparing(LeaseIndex.Entry::key)).toList()) {
-      writeBytes(out, entry.key().utf8());
-      writeBytes(out, LEASE_ID.encode(entry.lease()));
-    }
+    out.writeInt(Math.toIntExact(records.leased.count()));
+    writeEach(records.leased, (key, lease) -> {
+      writeBytes(out, key);
+      writeBytes(out, LEASE_ID.encode(lease));
+    });
   }
 
   private static void writeSessions(DataOutputStream out, List<Session> sessions) throws IOException {
