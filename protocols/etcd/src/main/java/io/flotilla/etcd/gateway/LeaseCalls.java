@@ -22,7 +22,6 @@ import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveResponse;
 import io.flotilla.etcd.wire.ResponseHeader;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 

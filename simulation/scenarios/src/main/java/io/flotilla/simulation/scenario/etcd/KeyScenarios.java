@@ -74,6 +74,7 @@ final class KeyScenarios {
     Usage usage = story.state().usage();
     require(usage.storedBytes() == usage.liveBytes(), "Swept history", "after the sweep, the store has %s", usage);
     require(story.await(story.kv.list(node, 3)), EtcdStory.PROGRESS, "the list fails");
+    require(story.await(story.kv.listInTurn(1)), EtcdStory.PROGRESS, "the list fails");
   }
 
   /** A compaction at the revision of a large deletion frees its values, although no later revision follows. */

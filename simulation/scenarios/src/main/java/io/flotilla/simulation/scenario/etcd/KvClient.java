@@ -109,12 +109,18 @@ final class KvClient {
 
   /** Lists all keys in pages of one revision, as Kubernetes does. The result says whether it has got to the end. */
   CompletableFuture<Boolean> list(Node node, int limit) {
-    return listFrom(node, ALL, 0, limit);
+    return listFrom(List.of(node), ALL, 0, limit);
   }
 
-  private CompletableFuture<Boolean> listFrom(Node node, KeySpan keys, long revision, int limit) {
-    return range(node, rangeOf(keys, revision, limit, false)).thenCompose(answer -> answer.response().filter(RangeResponse::more)
-        .map(page -> listFrom(node, keys.after(page.kvs().getLast().key()),
+  /** The same from the nodes in turn, as etcd's Go client reads its pages. */
+  CompletableFuture<Boolean> listInTurn(int limit) {
+    return listFrom(story.nodes(), ALL, 0, limit);
+  }
+
+  private CompletableFuture<Boolean> listFrom(List<Node> nodes, KeySpan keys, long revision, int limit) {
+    List<Node> rotated = Stream.concat(nodes.stream().skip(1), Stream.of(nodes.getFirst())).toList();
+    return range(nodes.getFirst(), rangeOf(keys, revision, limit, false)).thenCompose(answer -> answer.response().filter(RangeResponse::more)
+        .map(page -> listFrom(rotated, keys.after(page.kvs().getLast().key()),
             revision == 0 ? revisionOf(page.header()) : revision, limit))
         .orElseGet(() -> completedFuture(answer.response().isPresent())));
   }
