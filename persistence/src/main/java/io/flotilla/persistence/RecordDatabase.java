@@ -33,6 +33,11 @@ public interface RecordDatabase extends AutoCloseable {
   /** The value of the key, or null. */
   byte[] get(byte[] key);
 
+  /** What {@link #get} returns for each key. The reads may overlap. */
+  default byte[][] getAll(List<byte[]> keys) {
+    return keys.stream().map(this::get).toArray(byte[][]::new);
+  }
+
   /** Opens a reader of the keys from {@code start} to before {@code end}. */
   Reader read(byte[] start, byte[] end);
 

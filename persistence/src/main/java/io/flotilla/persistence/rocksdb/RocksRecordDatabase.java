@@ -48,6 +48,11 @@ final class RocksRecordDatabase implements RecordDatabase {
   }
 
   @Override
+  public byte[][] getAll(List<byte[]> keys) {
+    return ParallelReads.readAll(keys, this::get);
+  }
+
+  @Override
   public Reader read(byte[] start, byte[] end) {
     return new RocksReader(database, start, end, false);
   }

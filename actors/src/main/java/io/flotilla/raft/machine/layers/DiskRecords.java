@@ -9,6 +9,9 @@ import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.Spilling;
 import java.io.IOError;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -61,13 +64,39 @@ final class DiskRecords<V> {
   /** The record of the key, or the marker. */
   V get(byte[] key) {
     Below<V> now = below;
-    for (Layer<V> layer : now.frozen) {
+    V frozen = findIn(now.frozen, key);
+    return frozen != null ? frozen : entryOf(now.database.isPresent() ? now.database.get().get(key) : null);
+  }
+
+  /** The same for many keys, of which {@code top} may have newer entries. */
+  List<V> getAll(Layer<V> top, List<byte[]> keys) {
+    Below<V> now = below;
+    List<Layer<V>> layers = now.under(top);
+    List<V> entries = new ArrayList<>(keys.size());
+    List<byte[]> missing = new ArrayList<>();
+    for (byte[] key : keys) {
+      entries.add(findIn(layers, key));
+      if (entries.getLast() == null) {
+        missing.add(key);
+      }
+    }
+    byte[][] stored = now.database.map(database -> database.getAll(missing)).orElseGet(() -> new byte[missing.size()][]);
+    Iterator<byte[]> next = Arrays.asList(stored).iterator();
+    entries.replaceAll(entry -> entry != null ? entry : entryOf(next.next()));
+    return entries;
+  }
+
+  private static <V> V findIn(List<Layer<V>> layers, byte[] key) {
+    for (Layer<V> layer : layers) {
       V entry = layer.find(key);
       if (entry != null) {
         return entry;
       }
     }
-    byte[] stored = now.database.isPresent() ? now.database.get().get(key) : null;
+    return null;
+  }
+
+  private V entryOf(byte[] stored) {
     return stored == null ? form.marker() : decode(form, stored);
   }
 

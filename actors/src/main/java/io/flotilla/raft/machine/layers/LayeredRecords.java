@@ -52,6 +52,12 @@ public final class LayeredRecords<V> {
     return form.isMarker(entry) ? null : entry;
   }
 
+  /** What {@link #get} returns for each key. Their reads of the disk may overlap. */
+  public List<V> getAll(List<byte[]> keys) {
+    return disk.isEmpty() ? keys.stream().map(this::get).toList()
+        : disk.get().getAll(top, keys).stream().map(entry -> form.isMarker(entry) ? null : entry).toList();
+  }
+
   private V below(byte[] key) {
     if (disk.isEmpty()) {
       return form.marker();

@@ -45,6 +45,11 @@ final class ScanPage implements NewestVersions.Visitor {
 
   private EtcdReply read(KeySpace space, Position at) {
     Optional<byte[]> next = versions.visit(scan.keys(), at, this);
+    if (scan.withValues() && entries.size() == 1) { // A get is spared the work for a batch.
+      entries.set(0, versions.withValue(entries.getFirst()));
+    } else if (scan.withValues()) {
+      versions.addValues(entries);
+    }
     return new EtcdReply.Scanned(space.revision(), at, entries, keys, matching, next);
   }
 
@@ -73,7 +78,7 @@ final class ScanPage implements NewestVersions.Visitor {
       if (bytes > limits.pageBytes() && !entries.isEmpty()) {
         return false;
       }
-      entries.add(scan.withValues() ? versions.withValue(entry) : entry);
+      entries.add(entry);
     }
     keys += entry.exists() ? 1 : 0;
     matching += matches ? 1 : 0;

@@ -8,6 +8,8 @@ import io.flotilla.raft.machine.layers.Span;
 import io.flotilla.raft.machine.meter.Amount;
 import io.flotilla.raft.machine.meter.Meters;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -204,8 +206,22 @@ final class Versions {
   }
 
   Entry withValue(Entry entry) {
-    return entry.version().valueBytes() == 0 ? entry
-        : new Entry(entry.key(), entry.position(), entry.version(), rows.get(Rows.value(entry.position())));
+    return hasValue(entry) ? withValue(entry, rows.get(Rows.value(entry.position()))) : entry;
+  }
+
+  private static Entry withValue(Entry entry, byte[] value) {
+    return new Entry(entry.key(), entry.position(), entry.version(), value);
+  }
+
+  /** Values lie in the order of their writes, so those of adjacent keys are all over the disk. */
+  void addValues(List<Entry> entries) {
+    List<byte[]> valueRows = entries.stream().filter(Versions::hasValue).map(entry -> Rows.value(entry.position())).toList();
+    Iterator<byte[]> values = rows.getAll(valueRows).iterator();
+    entries.replaceAll(entry -> hasValue(entry) ? withValue(entry, values.next()) : entry);
+  }
+
+  private static boolean hasValue(Entry entry) {
+    return entry.version().valueBytes() > 0;
   }
 
   // Writing

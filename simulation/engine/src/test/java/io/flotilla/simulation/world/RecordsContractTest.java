@@ -97,6 +97,21 @@ class RecordsContractTest {
 
   @ParameterizedTest
   @EnumSource
+  void manyKeysAreReadLikeSingleOnes(Storage.Kind kind) throws Exception {
+    kind.run(folder, storage -> {
+      RecordDatabase database = filled(storage, 1_000);
+      List<byte[]> keys = random.ints(2_000, 0, 1_200).mapToObj(RecordsContractTest::key).toList();
+      for (int count : List.of(0, 1, 63, 64, 2_000)) {
+        assertThat(Arrays.asList(database.getAll(keys.subList(0, count))))
+            .containsExactlyElementsOf(keys.stream().limit(count).map(database::get).toList());
+      }
+      database.close();
+      assertThatThrownBy(() -> database.getAll(keys)).isInstanceOf(IOError.class);
+    });
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void readersAndCheckpointsKeepTheirRecords(Storage.Kind kind) throws Exception {
     kind.run(folder, storage -> {
       RecordDatabase database = filled(storage, 50);
