@@ -37,10 +37,14 @@ final class Feed {
 
   void stop() {
     position = Optional.empty();
+    newestZxid = 0;
   }
 
   void maybeAsk() {
     if (!isAsking && position.isPresent()) {
+      if (subscriptions.isEmpty() && waiting.isEmpty() && lag() > 0) { // The read of a later watch sees these changes.
+        position = Optional.of(Position.after(newestZxid));
+      }
       Position asked = position.get();
       isAsking = true;
       tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LONG_UNCONFIRMED_QUERY, LIMIT, outcome -> onFirstOutcome(asked, outcome));

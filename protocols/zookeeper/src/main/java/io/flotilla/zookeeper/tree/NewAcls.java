@@ -41,7 +41,7 @@ final class NewAcls {
     long limitBytes = Math.min(maxRequestBytes, usedBytes + Math.min(MAX_BYTES, pathBytes + MAX_BYTES_OF_ONE));
     usedBytes += pathBytes;
     List<Acl> resolved = new ArrayList<>();
-    for (Acl entry : new LinkedHashSet<>(sent)) {
+    for (Acl entry : sent.size() == 1 ? sent : new LinkedHashSet<>(sent)) {
       List<Acl> entries = resolve(entry);
       usedBytes += Acl.sizeBytes(entries);
       Refusal.unless(!entries.isEmpty() && usedBytes <= limitBytes, ErrorCode.INVALID_ACL);

@@ -116,10 +116,8 @@ final class Tree {
     undo.add(() -> counters = previous);
   }
 
-  /** The parent must exist. */
-  void create(String path, Znode znode) {
+  void create(String path, Znode znode, Znode parent) {
     String parentPath = Paths.parentOf(path);
-    Znode parent = znodes.get(parentPath).orElseThrow();
     put(path, znode);
     put(parentPath, parent.withChildCreated(zxid()));
     quotas.ifPresent(kept -> kept.onChange(path, znode.dataBytes(), 1));

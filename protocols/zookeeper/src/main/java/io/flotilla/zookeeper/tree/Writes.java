@@ -128,7 +128,7 @@ final class Writes {
     Refusal.unless(!(parent.kind() instanceof ZnodeKind.Ephemeral), NO_CHILDREN_FOR_EPHEMERALS);
     Znode znode = Znode.of(create.data(), acl, mode.kind(), stamp(), tree.timeMillis());
     requireRoom(path, znode.dataBytes(), 1);
-    tree.create(path, znode);
+    tree.create(path, znode, parent);
     out.write(create.wantsStat() ? new Create2Response(path, znode.stat()) : new CreateResponse(path));
   }
 

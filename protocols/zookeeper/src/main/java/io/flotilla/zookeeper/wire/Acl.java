@@ -18,8 +18,14 @@ public record Acl(int permissions, Identity identity) {
   /** Allows every client everything. */
   public static final List<Acl> OPEN = List.of(new Acl(ALL, Identity.ANYONE));
 
+  private static final int OPEN_BYTES = sumOfSizes(OPEN);
+
   /** The size of a list on the wire. */
   public static int sizeBytes(List<Acl> acl) {
+    return acl.equals(OPEN) ? OPEN_BYTES : sumOfSizes(acl);
+  }
+
+  private static int sumOfSizes(List<Acl> acl) {
     int bytes = 0;
     for (Acl entry : acl) {
       bytes += Integer.BYTES + entry.identity.sizeBytes();
