@@ -27,6 +27,8 @@ final class ChangeLog {
   private final long capacityBytes;
   private final NavigableMap<Long, Changes> byZxid = new TreeMap<>();
   private long sizeBytes;
+  /** The latest zxid that alone exceeds the capacity. */
+  private long largeZxid;
   /** All changes after this zxid are here. */
   private long forgottenUpTo;
 
@@ -42,17 +44,21 @@ final class ChangeLog {
       ofZxid.all.add(change);
       ofZxid.sizeBytes += bytes;
       sizeBytes += bytes;
+      if (ofZxid.sizeBytes > capacityBytes) {
+        largeZxid = change.zxid();
+      }
     }
-    while (sizeBytes > capacityBytes && mayForget(byZxid.firstEntry().getValue(), timeMillis)) {
+    while (sizeBytes > capacityBytes && sizeBytes - excessBytes(timeMillis) > capacityBytes) {
       var oldest = byZxid.pollFirstEntry();
       forgottenUpTo = oldest.getKey();
       sizeBytes -= oldest.getValue().sizeBytes;
     }
   }
 
-  /** One zxid may exceed the capacity for a while. Otherwise no gateway could read the end of a large session. */
-  private boolean mayForget(Changes oldest, long timeMillis) {
-    return sizeBytes - oldest.sizeBytes >= capacityBytes || timeMillis - oldest.timeMillis > EXCESS_MILLIS;
+  /** One large zxid does not count for a while. Otherwise the end of a large session or import would cut off the gateways. */
+  private long excessBytes(long timeMillis) {
+    Changes large = byZxid.get(largeZxid);
+    return large != null && timeMillis - large.timeMillis <= EXCESS_MILLIS ? large.sizeBytes : 0;
   }
 
   /** The next page, or empty if the tree is not beyond the position. */

@@ -333,7 +333,7 @@ class TreeStateMachineTest {
   @Test
   void aReplicaSaysSoIfItNoLongerHasAPosition() throws IOException {
     TreeDriver small = new TreeDriver(200);
-    small.write(small.open(), createZnode("/a", PERSISTENT), createZnode("/" + "b".repeat(100), PERSISTENT));
+    small.write(small.open(), createZnode("/" + "a".repeat(100), PERSISTENT), createZnode("/" + "b".repeat(100), PERSISTENT));
 
     assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(0)))).contains(new TreeReply.Forgotten(2));
     assertThat(changesAfter(small, 1)).hasSize(2);
@@ -350,6 +350,7 @@ class TreeStateMachineTest {
     small.write(small.open(), createZnode("/later", PERSISTENT));
 
     assertThat(changesAfter(small, 100)).hasSize(202);
+    assertThat(changesAfter(small, 99)).as("a gateway that is one write behind").hasSize(204);
     small.sweepAt(60_001);
     assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(100))).orElseThrow()).isInstanceOf(TreeReply.Forgotten.class);
   }
