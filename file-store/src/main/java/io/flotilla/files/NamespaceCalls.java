@@ -1,6 +1,7 @@
 package io.flotilla.files;
 
 import io.flotilla.files.namespace.Attempt;
+import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.LockRights;
 import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceQuery;
@@ -13,10 +14,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** How the calls of one request reach the namespace. */
 record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStranger, boolean isOfAdmin) {
   private static final NamespaceCommand.Retention OUTCOMES = new NamespaceCommand.Retention(Duration.ofHours(1), 20_000);
+  /** A full table drops the outcomes that end soonest. So these make room for the others, which stop late deletions. */
+  private static final NamespaceCommand.Retention OF_FIRST_ATTEMPTS =
+      new NamespaceCommand.Retention(Duration.ofMinutes(5), OUTCOMES.maxOutcomes());
 
   NamespaceCalls(FileNode node) {
     this(node, Optional.empty(), false, false);
@@ -60,6 +65,13 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
    */
   <R extends NamespaceReply> R change(NamespaceCommand command, String request, Class<R> replyType) {
     return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
+  }
+
+  /** The same, but a first attempt with a condition leaves its outcome too. Otherwise its own effect would make its retry fail. */
+  <R extends NamespaceReply> R change(NamespaceCommand command, Stream<Condition> conditions, String request, Class<R> replyType) {
+    boolean isFirst = attempt.isPresent() && !attempt.get().isRetry();
+    return isFirst && !conditions.allMatch(Condition.NONE::equals)
+        ? execute(command, request, Optional.of(OF_FIRST_ATTEMPTS), replyType) : change(command, request, replyType);
   }
 
   /** For a rare call. Each attempt leaves its outcome. */

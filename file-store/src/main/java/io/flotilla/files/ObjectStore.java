@@ -39,6 +39,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The calls of the file store on one node. Each is linearizable across all nodes. Each blocks its thread, and throws a
@@ -199,7 +200,7 @@ public final class ObjectStore {
       Condition condition, Traits traits) {
     return draft.name(checksum, content -> {
       NamespaceCommand.Put put = new NamespaceCommand.Put(name, withinLimit(name, content), headers, condition);
-      return write(traits.equals(Traits.NONE) ? put : new NamespaceCommand.PutWithTraits(put, traits),
+      return write(traits.equals(Traits.NONE) ? put : new NamespaceCommand.PutWithTraits(put, traits), condition,
           "put " + name + content.etag());
     });
   }
@@ -224,13 +225,14 @@ public final class ObjectStore {
   /** Moves no bytes. If the source is no longer as the command says, the refusal is {@link Refusal#SOURCE_CHANGED}. */
   public NamespaceReply.Stored copy(NamespaceCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
     boolean isPlain = !isOfAnyVersion && traits.equals(Traits.NONE);
-    return write(isPlain ? copy : new NamespaceCommand.CopyWithTraits(copy, isOfAnyVersion, traits),
+    return write(isPlain ? copy : new NamespaceCommand.CopyWithTraits(copy, isOfAnyVersion, traits), copy.condition(),
         "copy " + copy.source() + copy.target());
   }
 
   /** Deletes up to 1,000 objects in one step. Without a condition, a missing key is no error. */
   public List<NamespaceReply.Removal> delete(List<Deletion> deletions) {
-    return calls.change(new NamespaceCommand.Delete(deletions), "delete " + deletions, NamespaceReply.Removed.class).removals();
+    return calls.change(new NamespaceCommand.Delete(deletions), deletions.stream().map(Deletion::condition), "delete " + deletions,
+        NamespaceReply.Removed.class).removals();
   }
 
   /** The members of the object's chunks, by id. */
@@ -254,8 +256,8 @@ public final class ObjectStore {
 
   /** An object replaces the target. A folder's target must not exist. See {@link NamespaceCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    calls.change(new NamespaceCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target,
-        NamespaceReply.Done.class);
+    calls.change(new NamespaceCommand.Rename(source, ofSource, target, ofTarget, stamp), Stream.of(ofSource, ofTarget),
+        "rename " + source + target, NamespaceReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
@@ -302,7 +304,7 @@ public final class ObjectStore {
       Condition condition) {
     NamespaceCommand.CompleteUpload complete =
         new NamespaceCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
-    return write(checksum.isEmpty() ? complete : new NamespaceCommand.CompleteWithChecksum(complete, checksum.get()),
+    return write(checksum.isEmpty() ? complete : new NamespaceCommand.CompleteWithChecksum(complete, checksum.get()), condition,
         "complete " + uploadId);
   }
 
@@ -331,8 +333,8 @@ public final class ObjectStore {
     return calls.ask(new NamespaceQuery.ListUploads(listing, afterId), NamespaceReply.UploadPage.class);
   }
 
-  private NamespaceReply.Stored write(NamespaceCommand command, String request) {
-    return calls.change(command, request, NamespaceReply.Stored.class);
+  private NamespaceReply.Stored write(NamespaceCommand command, Condition condition, String request) {
+    return calls.change(command, Stream.of(condition), request, NamespaceReply.Stored.class);
   }
 
   private NamespaceClient namespace() {

@@ -58,8 +58,8 @@ public final class ObjectVersions {
       return ofKeys.get();
     }
     Supplier<List<NamespaceReply.Removal>> ofVersions = () -> calls.change(
-        new NamespaceCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, NamespaceReply.Removed.class)
-            .removals();
+        new NamespaceCommand.DeleteVersions(deletions, bypassesGovernance), deletions.stream().map(each -> each.deletion().condition()),
+        "delete " + deletions, NamespaceReply.Removed.class).removals();
     boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
     return areNull ? NamespaceCalls.orBelowItsLevel(ofVersions, ofKeys) : ofVersions.get();
   }

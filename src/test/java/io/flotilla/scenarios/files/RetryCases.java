@@ -44,6 +44,15 @@ abstract class RetryCases extends BucketFixture {
     assertThat(keys()).isEmpty();
   }
 
+  @Test
+  void theRetryOfAConditionalWriteDoesNotFailOnItsFirstAttempt() throws IOException {
+    RawRequest lock = request("PUT", "/lock").body("mine").header("If-None-Match", "*").header("amz-sdk-invocation-id", call);
+    assertThat(lock.header("amz-sdk-request", "attempt=1").send()).startsWith("HTTP/1.1 200");
+
+    assertThat(lock.header("amz-sdk-request", "attempt=2").send()).startsWith("HTTP/1.1 200");
+    assertThat(lock.header("amz-sdk-invocation-id", UUID.randomUUID()).send()).isEqualTo("412 PreconditionFailed");
+  }
+
   private String attempt(int number, String afterBucket) throws IOException {
     return request("DELETE", afterBucket).header("amz-sdk-invocation-id", call).header("amz-sdk-request", "attempt=" + number).send();
   }

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
  */
 final class Attempts {
   private static final int OUTCOME_BYTES = 60;
+  private static final int LEVEL_OF_PROLONGING = 7;
 
   @Since(3)
   record Outcome(int attempt, byte[] reply, long endMillis) {}
@@ -22,6 +23,7 @@ final class Attempts {
     byte[] key = KeyBytes.of(attempt.call().toString());
     Optional<NamespaceReply> known = rows.get(key).flatMap(outcome -> replyTo(attempt, outcome));
     if (known.isPresent()) {
+      attempted.retention().filter(_ -> now.level() >= LEVEL_OF_PROLONGING).ifPresent(retention -> prolong(key, attempt, endOf(retention, now)));
       return known.get();
     }
     NamespaceReply reply = replyOf(apply);
@@ -29,9 +31,19 @@ final class Attempts {
       if (rows.count() >= retention.maxOutcomes()) {
         removeUpTo(rows.nextDeadlineMillis());
       }
-      rows.put(key, new Outcome(attempt.number(), NamespaceReply.CODEC.encode(reply), now.timeMillis() + retention.lifetime().toMillis()));
+      rows.put(key, new Outcome(attempt.number(), NamespaceReply.CODEC.encode(reply), endOf(retention, now)));
     });
     return reply;
+  }
+
+  /** A first attempt leaves its outcome only briefly. A retry needs it for longer, because another retry may have stalled. */
+  private void prolong(byte[] key, Attempt attempt, long endMillis) {
+    rows.get(key).filter(outcome -> outcome.attempt < attempt.number())
+        .ifPresent(outcome -> rows.put(key, new Outcome(attempt.number(), outcome.reply, endMillis)));
+  }
+
+  private static long endOf(NamespaceCommand.Retention retention, Moment now) {
+    return now.timeMillis() + retention.lifetime().toMillis();
   }
 
   /** A success holds for all attempts. A refusal holds only for earlier ones, because its reason may pass. */

@@ -31,12 +31,25 @@ class AttemptsTest {
 
   @Test
   void anOutcomeEndsWithItsTime() {
-    namespace.execute(deletion(1, 1));
+    namespace.execute(deletion(1, 2));
     namespace.pass(HOUR.minusSeconds(1));
-    assertThat(refusalIn(namespace.execute(deletion(1, 2)))).isEmpty();
+    assertThat(refusalIn(namespace.execute(deletion(1, 1)))).isEmpty();
 
     namespace.pass(Duration.ofSeconds(1));
     assertThat(refusalIn(namespace.execute(deletion(1, 2)))).contains(Refusal.NO_SUCH_BUCKET);
+  }
+
+  @Test
+  void aRetryProlongsTheShortOutcomeOfAFirstAttempt() {
+    namespace.execute(new NamespaceCommand.Attempted(new Attempt(new UUID(0, 1), 1),
+        Optional.of(new NamespaceCommand.Retention(Duration.ofMinutes(5), 2)), new NamespaceCommand.DeleteBucket("b")));
+    namespace.execute(deletion(1, 3));
+    namespace.execute(new NamespaceCommand.CreateBucket("b", 10));
+    namespace.pass(HOUR.minusSeconds(1));
+
+    namespace.execute(deletion(1, 2));
+
+    assertThat(refusalIn(namespace.ask(new NamespaceQuery.GetBucket("b")))).isEmpty();
   }
 
   @Test

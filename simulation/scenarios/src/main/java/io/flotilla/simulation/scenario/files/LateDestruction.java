@@ -62,6 +62,7 @@ final class LateDestruction {
     run(put("a").andThen(put("b")));
     delay(delete("a"), DONE, put("a"));
     delay(put("a"), DONE, put("a"));
+    loseAnswer(put("lock", new Condition.IfAbsent()), delete("lock"));
     delay(store -> {
       ObjectInfo source = store.find(name("b")).object().info();
       store.copy(new NamespaceCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(),
@@ -143,9 +144,13 @@ final class LateDestruction {
   }
 
   private static Consumer<ObjectStore> put(String key) {
+    return put(key, Condition.NONE);
+  }
+
+  private static Consumer<ObjectStore> put(String key, Condition condition) {
     return store -> {
       try (Draft empty = store.draft(0)) {
-        store.put(name(key), empty, Optional.empty(), new TreeMap<>(), Condition.NONE);
+        store.put(name(key), empty, Optional.empty(), new TreeMap<>(), condition);
       }
     };
   }
