@@ -102,6 +102,31 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/access/{name}/s3-keys/import:
+    parameters:
+      - $ref: '#/components/parameters/Name'
+    post:
+      operationId: importS3Key
+      tags: [access]
+      summary: Give the user an existing key, such as one from MinIO
+      security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/NamesAsOf'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GivenS3Key'}
+      responses:
+        '201':
+          description: The key, without its secret.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenEntry'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict', description: 'A key or token has this id, or the cluster is below level 7.'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/access/{name}/tokens/{token}:
     parameters:
       - $ref: '#/components/parameters/Name'
@@ -240,6 +265,13 @@ components:
         id: {type: string, description: The access key id.}
         secret: {type: string, description: The secret access key.}
         expires: {type: [string, 'null'], format: date-time}
+    GivenS3Key:
+      type: object
+      required: [id, secret]
+      properties:
+        id: {type: string, minLength: 3, maxLength: 128, description: The access key id.}
+        secret: {type: string, minLength: 16, maxLength: 128, description: The secret access key.}
+        expires: {$ref: '#/components/schemas/Duration', description: 1 s to 3650 days. The default is never.}
     TokenRevocation:
       type: object
       required: [revoked]

@@ -111,7 +111,7 @@ class S3KeysTest {
     assertThat(port.find(id)).isPresent();
     hasLeader.set(false);
     assertThat(port.find(id)).isPresent();
-    assertThat(port.find("not-an-id")).isEmpty();
+    assertThat(port.find("not/an/id")).isEmpty();
     assertThatThrownBy(() -> port.find(S3KeyClient.newId())).isInstanceOf(IOException.class);
   }
 

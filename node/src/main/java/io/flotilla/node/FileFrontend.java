@@ -35,7 +35,6 @@ import io.flotilla.net.Memory;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.s3.S3Events;
-import io.flotilla.s3.S3Keys;
 import io.flotilla.s3.S3Port;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
@@ -129,10 +128,10 @@ final class FileFrontend implements ServiceFrontend {
   }
 
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
-  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, NodeContext node) {
+  private S3Port openS3Port(FileService files, S3Access keys, S3Events events, NodeContext node) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, NodeHealth.requestsOf(node), node.admission()::isOpen,
-          node::folderLevel);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, new FileHealth(NodeHealth.of(node), files, keys), events,
+          NodeHealth.requestsOf(node), node.admission()::isOpen, node::folderLevel);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

@@ -10,6 +10,7 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,18 +168,24 @@ class FileFaultsTest {
     assertThat(up.status()).as(up.err()).isZero();
 
     expectError(507, "InsufficientStorage", () -> put("first/1", 10));
+    assertThat(List.of(probe("cluster"), probe("cluster/read"))).containsExactly(503, 200);
     delete("first/3");
     expectAllObjects();
   }
 
   @Test
   @Order(7)
-  void aNodeWithoutALeaderAsksItsClientsToSlowDown() {
+  void aNodeWithoutALeaderAsksItsClientsToSlowDown() throws IOException {
     nodes.kill(List.of("n2", "n3", "n4"));
 
     try (S3Client once = cluster.clientBuilder("n1").overrideConfiguration(all -> all.retryStrategy(retry -> retry.maxAttempts(1))).build()) {
       expectError(503, "SlowDown", () -> once.putObject(request -> request.bucket(BUCKET).key("late"), RequestBody.fromString("x")));
     }
+    assertThat(List.of(probe("live"), probe("ready"))).containsExactly(200, 503);
+  }
+
+  private static int probe(String name) throws IOException {
+    return ((HttpURLConnection) cluster.endpoint("n1").resolve("/minio/health/" + name).toURL().openConnection()).getResponseCode();
   }
 
   private static void put(String key, int sizeBytes) {

@@ -78,6 +78,13 @@ class S3Test {
   }
 
   @Nested
+  class FromMinio extends MinioCases {
+    FromMinio() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class BadInput extends BadInputCases {
     BadInput() {
       super(shared);

@@ -12,7 +12,9 @@ import io.flotilla.signer.ClientKey;
 import io.flotilla.signer.CredentialsFile;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +90,23 @@ public final class AccessCommand {
     JsonNode created = cluster.send(Request.json("POST", path("access", name, s3 ? "s3-keys" : "tokens"),
         expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
     cluster.print(created, s3 ? profileOf(created) : created.path("token").asText());
+    cluster.warnIfOpen();
+  }
+
+  @Command(name = "import-key", description = "Gives a user an existing S3 key, so that its applications keep their credentials.")
+  void importKey(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "FILE", description = "an AWS credentials file, or - for standard input") Path file,
+      @Option(names = "--profile", paramLabel = "NAME", defaultValue = "default", description = "in that file (default: default)") String profile,
+      @Option(names = "--expires", paramLabel = "TIME", description = "such as 90d (default: never)") Optional<String> expires)
+      throws IOException {
+    ClientKey key = CredentialsFile.read(file.toString().equals("-") ? Path.of("/dev/stdin") : file, profile);
+    if (key.sessionToken().isPresent()) {
+      throw new CommandFailedException(file + ": must have no aws_session_token, because temporary keys are not supported");
+    }
+    Map<String, String> body = new HashMap<>(Map.of("id", key.id(), "secret", key.secret()));
+    expires.ifPresent(time -> body.put("expires", time));
+    JsonNode added = Endpoints.ok(cluster.ofNames().send(Request.json("POST", path("access", name, "s3-keys", "import"), body)));
+    cluster.print(added, "%s has the S3 key %s.".formatted(name, key.id()));
     cluster.warnIfOpen();
   }
 

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  *
  * @param number grows by one with each change
  * @param tokens by what a node looks up for a request. That is the hash of a bearer token, which itself is stored nowhere, or
- *     the id of an S3 key, whose secret is in {@link S3Secrets}
+ *     the slot of an S3 key, under which {@link S3Secrets} has its secret. A slot is the key's id, a slash and a random
+ *     generation, so an id that is used again never finds its former secret. Below level 7, it is only the id
  */
 public record AccessList(long number, SortedMap<String, Permissions> names, SortedMap<String, Token> tokens) {
   public static final RecordCodec<AccessList> CODEC = RecordCodec.of(AccessList.class);
@@ -84,16 +85,22 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
   }
 
   public Optional<Token> s3Key(String id) {
-    return Optional.ofNullable(tokens.get(id)).filter(token -> token.id.equals(id));
+    return s3SlotOf(id).map(tokens::get);
   }
 
-  SortedSet<String> s3KeyIds() {
-    return new TreeSet<>(tokens.keySet().stream().filter(id -> s3Key(id).isPresent()).toList());
+  Optional<String> s3SlotOf(String id) {
+    SortedMap<String, Token> generations = tokens.subMap(id + "/", id + "0");
+    String slot = generations.isEmpty() ? id : generations.firstKey();
+    return tokens.containsKey(slot) && tokens.get(slot).id.equals(id) ? Optional.of(slot) : Optional.empty();
+  }
+
+  SortedSet<String> s3Slots() {
+    return new TreeSet<>(tokens.keySet().stream().filter(slot -> (slot + "/").startsWith(tokens.get(slot).id + "/")).toList());
   }
 
   public AccessList withoutS3Keys() {
     AccessList next = next();
-    next.tokens.keySet().removeAll(s3KeyIds());
+    next.tokens.keySet().removeAll(s3Slots());
     return next;
   }
 

@@ -9,13 +9,16 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -33,9 +36,13 @@ public final class S3KeyClient {
   private static final Pattern ID = Pattern.compile("FL[0-9A-F]{18}");
   private static final int ID_DIGITS = 18;
   private static final int SECRET_DIGITS = 40;
+  private static final int GENERATION_DIGITS = 16;
+  /** Earlier levels keep a secret under its key's id, so they must never use an id twice. */
+  private static final int LEVEL_OF_GIVEN_KEYS = 7;
 
   private final GroupClient groups;
   private final AccessClient access;
+  /** By slot. */
   private final Map<String, String> secrets = new ConcurrentHashMap<>();
 
   public S3KeyClient(GroupClient groups, AccessClient access) {
@@ -47,6 +54,7 @@ public final class S3KeyClient {
     return "FL" + Secrets.create().substring(0, ID_DIGITS).toUpperCase(Locale.ROOT);
   }
 
+  /** Whether {@link #newId} can give this text. */
   public static boolean isId(String text) {
     return ID.matcher(text).matches();
   }
@@ -55,34 +63,76 @@ public final class S3KeyClient {
     return Secrets.create().substring(0, SECRET_DIGITS);
   }
 
-  /** Adds a key to the list that was read, or to a newer one. */
+  /** Adds a new or restored key to the list that was read, or to a newer one. A key with its id stays as it is. */
   public CompletionStage<AdminReply> create(AccessList read, AccessList.Token key, String secret) {
-    return RegistryChanges.with(new LevelClient(groups).read(Registry.META), level -> level < S3SecretsMachine.LEVEL
-        ? new AdminReply.Conflict("S3 keys need level %d, but the cluster is at level %d; run: flotilla upgrade finish"
-            .formatted(S3SecretsMachine.LEVEL, level)).now()
-        : add(read, key, secret));
+    return add(read, key, secret, isId(key.id()) ? S3SecretsMachine.LEVEL : LEVEL_OF_GIVEN_KEYS,
+        list -> list.s3Key(key.id()).map(_ -> new AdminReply.Done()));
+  }
+
+  /**
+   * Adds a key that an administrator has chosen, and that follows the {@link S3KeyRules}.
+   *
+   * @param asOf the number of the only list that may get the key. Otherwise a late copy of the request could bring back a revoked secret
+   */
+  public CompletionStage<AdminReply> addGiven(AccessList read, AccessList.Token key, String secret, OptionalLong asOf) {
+    return add(read, key, secret, LEVEL_OF_GIVEN_KEYS, list -> {
+      Optional<AccessList.Token> same = list.tokens().values().stream().filter(token -> token.id().equals(key.id())).findFirst();
+      if (same.isPresent()) {
+        return Optional.of(new AdminReply.Conflict("the user %s has a key or token with this id; to change the secret, revoke it first"
+            .formatted(same.get().name())));
+      }
+      return asOf.orElse(list.number()) == list.number() ? Optional.empty()
+          : Optional.of(new AdminReply.Conflict("the users have %s; check them before you try again".formatted(RegistryCommand.AsOf.OUTDATED)));
+    });
+  }
+
+  /** {@code instead} gives the reply for a list that must not get the key. */
+  private record Addition(AccessList.Token key, String slot, String secret, Function<AccessList, Optional<AdminReply>> instead) {
+    @Override
+    public String toString() {
+      return key.toString();
+    }
+  }
+
+  private CompletionStage<AdminReply> add(AccessList read, AccessList.Token key, String secret, int neededLevel,
+      Function<AccessList, Optional<AdminReply>> instead) {
+    return RegistryChanges.with(new LevelClient(groups).read(Registry.META), level -> {
+      if (level < neededLevel) {
+        String subject = neededLevel == LEVEL_OF_GIVEN_KEYS ? "imported S3 keys" : "S3 keys";
+        return new AdminReply.Conflict("%s need level %d, but the cluster is at level %d; run: flotilla upgrade finish"
+            .formatted(subject, neededLevel, level)).now();
+      }
+      String slot = level < LEVEL_OF_GIVEN_KEYS ? key.id() : key.id() + "/" + Secrets.create().substring(0, GENERATION_DIGITS);
+      return add(read, new Addition(key, slot, secret, instead));
+    });
   }
 
   /** Each attempt stores the secret again, because the change that came first may have dropped it. */
-  private CompletionStage<AdminReply> add(AccessList list, AccessList.Token key, String secret) {
-    if (list.s3Key(key.id()).isPresent()) {
+  private CompletionStage<AdminReply> add(AccessList list, Addition addition) {
+    if (list.tokens().containsKey(addition.slot)) {
       return new AdminReply.Done().now();
     }
+    Optional<AdminReply> other = addition.instead.apply(list).or(() -> obstacleIn(list, addition.key));
+    if (other.isPresent()) {
+      return other.get().now();
+    }
+    AccessList next = list.withToken(addition.slot, addition.key);
+    return RegistryChanges.with(update(list, Map.of(addition.slot, new S3Secrets.Secret(addition.secret, next.number()))),
+        _ -> access.propose(next, stored -> add(stored, addition)));
+  }
+
+  private static Optional<AdminReply> obstacleIn(AccessList list, AccessList.Token key) {
     if (!list.names().containsKey(key.name())) {
-      return new AdminReply.NotFound("the user %s does not exist".formatted(key.name())).now();
+      return Optional.of(new AdminReply.NotFound("the user %s does not exist".formatted(key.name())));
     }
-    if (list.s3KeyIds().size() >= MAX_KEYS) {
-      return new AdminReply.Conflict("a cluster has at most %d S3 keys; revoke unused ones first".formatted(MAX_KEYS)).now();
-    }
-    AccessList next = list.withS3Key(key);
-    return RegistryChanges.with(update(list, Map.of(key.id(), new S3Secrets.Secret(secret, next.number()))),
-        _ -> access.propose(next, stored -> add(stored, key, secret)));
+    return list.s3Slots().size() < MAX_KEYS ? Optional.empty()
+        : Optional.of(new AdminReply.Conflict("a cluster has at most %d S3 keys; revoke unused ones first".formatted(MAX_KEYS)));
   }
 
   /** Drops the secrets of the keys that have ended since this list. If that fails, the next change of a key drops them. */
   public CompletionStage<?> dropEndedSince(AccessList earlier) {
     AccessList list = access.copy().orElse(earlier);
-    return list.s3KeyIds().containsAll(earlier.s3KeyIds()) ? CompletableFuture.completedFuture(null) : update(list, Map.of());
+    return list.s3Slots().containsAll(earlier.s3Slots()) ? CompletableFuture.completedFuture(null) : update(list, Map.of());
   }
 
   /** Keeps the copies of the list and of the secrets up to date, so that all keys work while {@code meta} has no leader. */
@@ -100,14 +150,14 @@ public final class S3KeyClient {
     return access.copy();
   }
 
-  /** From the copy. The key may have ended. */
-  public Optional<String> secretOf(String id) {
-    return Optional.ofNullable(secrets.get(id));
+  /** From the copy, for the key that has the id in this list. It may have ended since. */
+  public Optional<String> secretOf(AccessList list, String id) {
+    return list.s3SlotOf(id).map(secrets::get);
   }
 
   /** Sends nothing for a list without keys. That matters at level 1, which lacks the section. */
   private CompletionStage<Boolean> copySecrets(AccessList list) {
-    return secrets.keySet().containsAll(list.s3KeyIds()) ? CompletableFuture.completedFuture(true)
+    return secrets.keySet().containsAll(list.s3Slots()) ? CompletableFuture.completedFuture(true)
         : send(GroupRequest.Kind.QUERY, new byte[0]).thenApply(stored -> {
           stored.ifPresent(this::keep);
           return stored.isPresent();
@@ -116,8 +166,8 @@ public final class S3KeyClient {
 
   /** Replies may overtake each other, so the latest list decides which secrets leave the copy. */
   private synchronized void keep(S3Secrets stored) {
-    secrets.keySet().retainAll(access.copy().orElseThrow().s3KeyIds());
-    stored.byId().forEach((id, secret) -> secrets.put(id, secret.text()));
+    secrets.keySet().retainAll(access.copy().orElseThrow().s3Slots());
+    stored.byId().forEach((slot, secret) -> secrets.put(slot, secret.text()));
   }
 
   private CompletionStage<Optional<S3Secrets>> update(AccessList stored, Map<String, S3Secrets.Secret> added) {

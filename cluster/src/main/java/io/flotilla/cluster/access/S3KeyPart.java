@@ -43,7 +43,7 @@ public final class S3KeyPart implements BackupPart {
 
   @Override
   public CompletionStage<Boolean> hasData() {
-    return access.read().thenApply(list -> list.map(known -> !known.s3KeyIds().isEmpty()).orElse(true));
+    return access.read().thenApply(list -> list.map(known -> !known.s3Slots().isEmpty()).orElse(true));
   }
 
   @Override
@@ -57,8 +57,8 @@ public final class S3KeyPart implements BackupPart {
 
   /** A key without a secret has been revoked meanwhile. */
   private List<byte[]> recordsOf(AccessList list) {
-    return list.s3KeyIds().stream().map(id -> list.tokens().get(id))
-        .flatMap(key -> keys.secretOf(key.id()).map(secret -> new SavedS3Key(key, list.names().get(key.name()), secret))
+    return list.s3Slots().stream().map(list.tokens()::get)
+        .flatMap(key -> keys.secretOf(list, key.id()).map(secret -> new SavedS3Key(key, list.names().get(key.name()), secret))
             .stream())
         .map(SavedS3Key.CODEC::encode).toList();
   }

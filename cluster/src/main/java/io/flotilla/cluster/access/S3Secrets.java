@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * The secrets of the S3 keys, by the keys' ids. A signature cannot be checked against a hash, so they are stored as they are.
+ * The secrets of the S3 keys, by the keys' slots. A signature cannot be checked against a hash, so they are stored as they are.
  * A secret alone permits nothing: only the {@link AccessList} says whether its key exists. Immutable.
  */
 record S3Secrets(SortedMap<String, Secret> byId) {
@@ -22,12 +22,12 @@ record S3Secrets(SortedMap<String, Secret> byId) {
     }
   }
 
-  /** Adds secrets, and drops those whose keys have ended. The stored list with this number has the keys {@code keyIds}. */
+  /** Adds secrets, and drops those whose keys have ended. The stored list with this number has the slots {@code keyIds}. */
   record Update(long listNumber, SortedSet<String> keyIds, SortedMap<String, Secret> added) {
     static final RecordCodec<Update> CODEC = RecordCodec.of(Update.class);
 
     static Update of(AccessList stored, Map<String, Secret> added) {
-      return new Update(stored.number(), stored.s3KeyIds(), new TreeMap<>(added));
+      return new Update(stored.number(), stored.s3Slots(), new TreeMap<>(added));
     }
   }
 

@@ -6,6 +6,7 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.access.S3KeyClient;
+import io.flotilla.cluster.access.S3KeyRules;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
@@ -67,6 +68,7 @@ public final class AccessRoutes {
         Route.delete("/v1/access/{name}", RequiredPermission.ADMIN, this::remove),
         Route.post("/v1/access/{name}/tokens", RequiredPermission.ADMIN, this::addToken),
         Route.post("/v1/access/{name}/s3-keys", RequiredPermission.ADMIN, this::addS3Key),
+        Route.post("/v1/access/{name}/s3-keys/import", RequiredPermission.ADMIN, this::importS3Key),
         Route.delete("/v1/access/{name}/tokens/{token}", RequiredPermission.ADMIN, this::revoke));
   }
 
@@ -117,6 +119,26 @@ public final class AccessRoutes {
       Response created = Answers.json(new NewS3Key(key.id(), secret, expiry(key))).withStatus(201);
       return ofExisting(name, list -> s3Keys.create(list, key, secret).thenApply(reply -> AdminAnswers.of(reply, created)));
     });
+  }
+
+  private CompletionStage<Response> importS3Key(Call call) {
+    OptionalLong asOf = AsOfHeader.of(call);
+    String name = name(call);
+    return bodies.readObject(call, List.of("id", "secret", "expires"), body -> {
+      String id = body.string("id");
+      String secret = body.string("secret");
+      throwIfPresent(S3KeyRules.problemOfId(id), body, "id");
+      throwIfPresent(S3KeyRules.problemOfSecret(secret, id), body, "secret");
+      AccessList.Token key = new AccessList.Token(id, name, body.optionalString("expires").map(AccessRoutes::endMillis));
+      Response created = Answers.json(new TokenJson(id, expiry(key), true)).withStatus(201);
+      return ofExisting(name, list -> s3Keys.addGiven(list, key, secret, asOf).thenApply(reply -> AdminAnswers.of(reply, created)));
+    });
+  }
+
+  private static void throwIfPresent(Optional<String> problem, JsonFields body, String field) {
+    if (problem.isPresent()) {
+      throw body.refused(field, problem.get());
+    }
   }
 
   private static long endMillis(String lifetime) {

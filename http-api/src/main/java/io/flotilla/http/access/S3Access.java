@@ -1,6 +1,7 @@
 package io.flotilla.http.access;
 
 import io.flotilla.cluster.access.S3KeyClient;
+import io.flotilla.cluster.access.S3KeyRules;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.s3.S3Keys;
 import java.io.IOException;
@@ -23,12 +24,12 @@ public final class S3Access implements S3Keys, Service {
   /** Asks {@code meta} before it calls a key unknown, because another node may have created the key a moment ago. */
   @Override
   public Optional<S3Keys.Key> find(String id) throws IOException {
-    boolean isCopied = keys.list().flatMap(list -> list.s3Key(id)).isPresent() && keys.secretOf(id).isPresent();
-    if (!isCopied && S3KeyClient.isId(id) && !nextRefresh().join()) {
+    boolean isCopied = keys.list().flatMap(list -> keys.secretOf(list, id)).isPresent();
+    if (!isCopied && S3KeyRules.mayBeId(id) && !nextRefresh().join()) {
       throw new IOException("this node does not know the key, and the group meta does not respond");
     }
     return keys.list().flatMap(list -> list.s3Key(id).filter(key -> key.isValidAt(System.currentTimeMillis()))
-        .flatMap(key -> keys.secretOf(id).map(secret -> new S3Keys.Key(secret, key.name(), list.names().get(key.name())))));
+        .flatMap(key -> keys.secretOf(list, id).map(secret -> new S3Keys.Key(secret, key.name(), list.names().get(key.name())))));
   }
 
   /** A refresh that has not started yet. Only one runs at a time. Otherwise clients with wrong keys could overload meta. */

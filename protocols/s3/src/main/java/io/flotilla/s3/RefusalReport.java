@@ -33,6 +33,11 @@ final class RefusalReport {
     user = S3KeyClient.isId(accessKeyId) ? accessKeyId : "";
   }
 
+  /** An imported id has any form, so it is shown only if its key exists. */
+  void onKeyFound(String accessKeyId) {
+    user = accessKeyId;
+  }
+
   void onIdentified(String name) {
     user = name;
     isIdentified = true;

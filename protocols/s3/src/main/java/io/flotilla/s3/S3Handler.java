@@ -39,11 +39,13 @@ final class S3Handler implements BlockingServer.Handler {
   private final HostNames hosts;
   private final CrossOrigin crossOrigin;
   private final FormCall forms;
+  private final HealthProbes probes;
   private final S3Keys keys;
   private final S3Events events;
   private final RequestListener requests;
 
-  S3Handler(ObjectStore store, String domain, OpaqueIds ids, S3Keys keys, S3Events events, RequestListener requests) {
+  S3Handler(ObjectStore store, String domain, OpaqueIds ids, S3Keys keys, S3Health health, S3Events events,
+      RequestListener requests) {
     this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
         S3Budgets.USUAL_WAIT, System::nanoTime);
     this.store = store;
@@ -51,6 +53,7 @@ final class S3Handler implements BlockingServer.Handler {
     this.hosts = new HostNames(domain, store);
     this.crossOrigin = new CrossOrigin(store);
     this.forms = new FormCall(store);
+    this.probes = new HealthProbes(store, health);
     this.keys = keys;
     this.events = events;
     this.requests = requests;
@@ -149,6 +152,10 @@ final class S3Handler implements BlockingServer.Handler {
     }
 
     private void serve(S3Target target) throws IOException {
+      if (probes.maybeAnswer(exchange, target, reply)) {
+        title = HealthProbes.TITLE;
+        return;
+      }
       S3Headers headers = new S3Headers(exchange.headers(), target.query());
       Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent())
           .map(found -> found.refinedBy(headers));
@@ -204,6 +211,7 @@ final class S3Handler implements BlockingServer.Handler {
       refusals.onClaimed(authorization.accessKeyId());
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
+      refusals.onKeyFound(authorization.accessKeyId());
       SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
       RequestAccess access = accessOf(target, authorization, key);
       throwUnlessPlaceFor(key.name(), exchange);
@@ -216,6 +224,7 @@ final class S3Handler implements BlockingServer.Handler {
       Authorization authorization = Authorization.ofForm(form);
       refusals.onClaimed(authorization.accessKeyId());
       S3Keys.Key key = keyOf(authorization);
+      refusals.onKeyFound(authorization.accessKeyId());
       signatures.verifyPolicy(form.get("policy"), authorization, key.secret());
       return accessOf(target, authorization, key);
     }

@@ -24,15 +24,15 @@ public final class S3Port implements Service {
   private final BlockingServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, RequestListener requests,
-      BooleanSupplier admitsClients, IntSupplier folderLevel) {
+  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Health health, S3Events events,
+      RequestListener requests, BooleanSupplier admitsClients, IntSupplier folderLevel) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS,
         open -> settings.connections().holdUpTo(open) + SPARE_CONNECTIONS, System::nanoTime);
     ConnectionPlaces places = new ConnectionPlaces(S3Settings.MAX_CONNECTIONS, settings.connections());
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
           places, settings.withLargeBuffers(), settings.silenceTimeout(),
-          new S3Handler(store, settings.domain(), new OpaqueIds(folderLevel), keys, events, requests), admitsClients);
+          new S3Handler(store, settings.domain(), new OpaqueIds(folderLevel), keys, health, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);
