@@ -43,6 +43,7 @@
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
     <jetcd.version>0.8.6</jetcd.version>
+    <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <logback.version>1.6.10</logback.version>
@@ -150,6 +151,15 @@
       <dependency>
         <groupId>io.netty</groupId><artifactId>netty-bom</artifactId>
         <version>${netty.version}</version><type>pom</type><scope>import</scope>
+      </dependency>
+      <!-- The tests need only its KDC. -->
+      <dependency>
+        <groupId>org.apache.kerby</groupId><artifactId>kerb-simplekdc</artifactId><version>${kerby.version}</version>
+        <exclusions>
+          <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.jline</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.kerby</groupId><artifactId>token-provider</artifactId></exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>

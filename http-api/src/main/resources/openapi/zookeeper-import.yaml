@@ -1,8 +1,8 @@
 tags:
   - name: zookeeper-import
     description: >-
-      The steps with which `flotilla zk import` and `flotilla backup restore` load ZooKeeper's tree. Each step may be retried, on
-      any node. The status is 404 if the cluster has no tree.
+      The steps with which `flotilla zk import` and `flotilla backup restore` load ZooKeeper's tree, and `flotilla zk export` reads
+      it. Each step may be retried, on any node. The status is 404 if the cluster has no tree.
 
 paths:
   /v1/zookeeper/import:
@@ -53,6 +53,29 @@ paths:
         '409': {$ref: '#/components/responses/Conflict', description: 'The attempt has finished, or is not the latest.'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/zookeeper/import/{attempt}/subtree:
+    parameters:
+      - $ref: '#/components/parameters/TreeImportAttempt'
+    post:
+      operationId: beginSubtreeImport
+      tags: [zookeeper-import]
+      summary: Begin to load a subtree, while clients go on
+      description: >-
+        The attempt is that of the latest import, plus one. The first znode of its pages must be the target. It is aborted after ten
+        minutes without a page.
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SubtreeImportStart'}
+      responses:
+        '200': {$ref: '#/components/responses/TreeImport'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The target exists or has no persistent parent, another import is in progress, or the cluster is below level 7.
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/zookeeper/import/{attempt}/znodes:
     parameters:
       - $ref: '#/components/parameters/TreeImportAttempt'
@@ -96,7 +119,49 @@ paths:
             schema: {$ref: '#/components/schemas/TreeImportEnd'}
       responses:
         '200': {$ref: '#/components/responses/TreeImport'}
-        '409': {$ref: '#/components/responses/Conflict', description: 'The attempt was aborted, or has other znodes.'}
+        '409': {$ref: '#/components/responses/Conflict', description: 'The attempt was aborted or has other znodes, or the subtree has no place.'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/zookeeper/export/{nonce}:
+    parameters:
+      - name: nonce
+        in: path
+        required: true
+        description: A random number, the same in all requests of an export.
+        schema: {type: integer, format: int64, minimum: 0}
+    post:
+      operationId: readZnodes
+      tags: [zookeeper-import]
+      summary: Read a page of the znodes of one moment
+      description: The request for the first page fixes the moment. It ends that of any other export or backup.
+      security: [token: [admin]]
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TreeExportPosition'}
+      responses:
+        '200':
+          description: Lines of znodes, as in a backup, each parent before its children. The body is empty after the last page.
+          headers:
+            Flotilla-Zxid:
+              description: The moment. If it differs from that of the first page, begin again.
+              schema: {type: integer, format: int64}
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        '409': {$ref: '#/components/responses/Conflict', description: 'An import has closed the tree, or a znode is too large.'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: endTreeExport
+      tags: [zookeeper-import]
+      summary: Free the znodes that only the export still needs
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The export has ended.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TreeExportEnd'}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -105,7 +170,7 @@ components:
       name: attempt
       in: path
       required: true
-      description: The `attempt` from `beginTreeImport`.
+      description: The `attempt` from `beginTreeImport` or `beginSubtreeImport`.
       schema: {type: integer, format: int64, minimum: 0}
 
   responses:
@@ -133,6 +198,21 @@ components:
           description: The largest size of a znode, which counts its path, its data, its ACL and about 150 bytes.
         maxAnswerBytes: {type: integer, format: int64, description: 'The largest response of this node to a client, such as a list of children.'}
         containerDelayMillis: {type: integer, format: int64, description: This node's `flotilla.zookeeper.container-delay`.}
+    SubtreeImportStart:
+      type: object
+      required: [target, nonce]
+      properties:
+        target: {type: string, description: The path of the subtree's top znode.}
+        nonce: {type: integer, format: int64, description: 'A random number, the same in each retry of the request.'}
+    TreeExportPosition:
+      type: object
+      properties:
+        after: {type: string, description: The last path of the previous page. Missing for the first page.}
+    TreeExportEnd:
+      type: object
+      required: [ended]
+      properties:
+        ended: {type: boolean}
     TreeImportEnd:
       type: object
       required: [znodes, checksum, zxid]

@@ -27,6 +27,7 @@ import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.register.RegisterPart;
 import io.flotilla.cluster.throttle.Throttles;
 import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.codec.Level;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
@@ -63,6 +64,7 @@ import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.http.store.TableRoutes;
 import io.flotilla.http.zookeeper.BrowseRoutes;
+import io.flotilla.http.zookeeper.ExportRoutes;
 import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Restores;
@@ -96,7 +98,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -194,8 +195,10 @@ final class TestServer implements AutoCloseable {
         new PieceRoutes(Optional.empty(), http).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
-        new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
-            Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
+        new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ImportRoutes.Rules.from(config),
+            () -> Level.HIGHEST, http.bodies(), Runnable::run).routes(),
+        new ExportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
+            http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies(), () -> jobs.level).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, tree::clients).routes(),
         new EtcdRoutes(NO_GROUPS, directory).routes(),

@@ -2,12 +2,15 @@ package io.flotilla.node;
 
 import static io.flotilla.cluster.client.RoutingSettings.AROUND_MESSAGE_BYTES;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
 
 /**
@@ -20,6 +23,8 @@ final class MessageSizes {
   private static final String CATCH_UP = "flotilla.raft.catch-up-message-size";
   private static final String FRAME = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final String LARGE_FRAME = "pekko.remote.artery.advanced.maximum-large-frame-size";
+  private static final String POOL = "pekko.remote.artery.advanced.buffer-pool-size";
+  private static final String LARGE_POOL = "pekko.remote.artery.advanced.large-buffer-pool-size";
   private static final String ZOOKEEPER_FRAME = "flotilla.zookeeper.max-frame-size";
 
   /** However small requests are, the answers to a run of reads and a page of changes may be this large. */
@@ -35,6 +40,27 @@ final class MessageSizes {
   private static final long REPLY_BYTES = KvLimits.MAX_PAGE_BYTES + 128 * KvLimits.MAX_BATCH_STEPS;
 
   private MessageSizes() {}
+
+  /** Raises the sizes that must hold ZooKeeper's largest request, unless the operator has given them another value than the default. */
+  static Config followingZooKeeper(Config config, Config defaults) {
+    long requestBytes = ZooKeeperSettings.maxFrameBytes(config) + AROUND_RUN_BYTES;
+    Config raised = atLeast(config, defaults, COMMAND, requestBytes);
+    raised = withFrames(raised, defaults, FRAME, POOL, requestBytes + AROUND_MESSAGE_BYTES);
+    return withFrames(raised, defaults, LARGE_FRAME, LARGE_POOL, requestBytes + AROUND_MESSAGE_BYTES);
+  }
+
+  /** A pool of larger frames keeps fewer, so that it takes no more memory. */
+  private static Config withFrames(Config config, Config defaults, String frame, String pool, long bytes) {
+    Config raised = atLeast(config, defaults, frame, bytes);
+    boolean isPoolDefault = config.getValue(pool).equals(defaults.getValue(pool));
+    return raised.getBytes(frame).equals(config.getBytes(frame)) || !isPoolDefault ? raised
+        : raised.withValue(pool, ConfigValueFactory.fromAnyRef(Math.max(2, defaults.getInt(pool) * defaults.getBytes(frame) / bytes)));
+  }
+
+  private static Config atLeast(Config config, Config defaults, String key, long bytes) {
+    long present = SettingsReader.of(config).size(key, 0, Long.MAX_VALUE);
+    return present < bytes && present == defaults.getBytes(key) ? config.withValue(key, ConfigValueFactory.fromAnyRef(bytes)) : config;
+  }
 
   /** Throws an {@link IllegalArgumentException} if one size does not fit into another. The message names both keys. */
   static void check(SettingsReader reader, KvSettings kv, RaftGroupSettings raft) {

@@ -110,7 +110,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG)
         .withFallback(PekkoLogger.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);
-    Config config = RemotingConfig.of(base).withFallback(base).resolve();
+    Config config = RemotingConfig.of(base).withFallback(MessageSizes.followingZooKeeper(base, reference)).resolve();
     SettingsReader reader = SettingsReader.of(config);
     Contact self = self(reader);
     List<Contact> initial = NodeList.read(config, INITIAL_NODES);

@@ -8,6 +8,7 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
 import io.flotilla.http.zookeeper.BrowseRoutes;
+import io.flotilla.http.zookeeper.ExportRoutes;
 import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
@@ -29,15 +30,14 @@ import io.flotilla.zookeeper.socket.FourLetterWords;
 import io.flotilla.zookeeper.socket.PortSettings;
 import io.flotilla.zookeeper.socket.ServerStates;
 import io.flotilla.zookeeper.socket.ZooKeeperPort;
-import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,13 +47,11 @@ final class ZooKeeperFrontend implements ServiceFrontend {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperFrontend.class);
 
   private final Optional<ZooKeeperSettings> settings;
-  private final ZnodeLimits znodeLimits;
-  private final Duration containerDelay;
+  private final ImportRoutes.Rules rules;
 
   ZooKeeperFrontend(Config config, ConnectionPool pool) {
     settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config, pool)) : Optional.empty();
-    znodeLimits = ZnodeLimits.from(config);
-    containerDelay = SettingsReader.of(config).duration(ZooKeeperSettings.BLOCK + ".container-delay");
+    rules = ImportRoutes.Rules.from(config);
   }
 
   static ZooKeeperSettings checked(Config config, ConnectionPool pool) {
@@ -65,16 +63,17 @@ final class ZooKeeperFrontend implements ServiceFrontend {
         ProcessLimits.ofProcess().withFileStore(S3Settings.isOn(config)), pool);
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
     if (needsProtection) {
-      refuseIfOpen(read.port());
+      refuseIfOpen(read.port(), ZooKeeperSettings.allowsAnonymous(config));
     }
     return read;
   }
 
   /** TLS alone is not enough, because the port has no tokens. */
-  private static void refuseIfOpen(PortSettings port) {
-    if (port.tls().isEmpty() || !port.canAuthenticate()) {
+  private static void refuseIfOpen(PortSettings port, boolean allowsAnonymous) {
+    if (port.tls().isEmpty() || !(port.canAuthenticate() || allowsAnonymous)) {
       throw new IllegalArgumentException(("%s = %s: must be a loopback address such as 127.0.0.1, unless its block has tls.certificate "
-          + "and either tls.client-ca or sasl-users, or flotilla.insecure = on").formatted(ZooKeeperSettings.HOST, port.host()));
+          + "and one of tls.client-ca, sasl-users, kerberos and allow-anonymous, or flotilla.insecure = on")
+          .formatted(ZooKeeperSettings.HOST, port.host()));
     }
   }
 
@@ -93,8 +92,10 @@ final class ZooKeeperFrontend implements ServiceFrontend {
 
   private List<Route> routes(NodeContext node, HttpContext http, Optional<Gateway> gateway) {
     List<Route> routes = new ArrayList<>(browseRoutes(node, gateway));
-    routes.addAll(new ImportRoutes(new TreeClient(node.groups(), node.time()), node.directory(), znodeLimits, containerDelay,
-        http.bodies(), node.system().dispatchers().lookup(DispatcherSelector.blocking())).routes());
+    TreeClient tree = new TreeClient(node.groups(), node.time());
+    Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    routes.addAll(new ImportRoutes(tree, node.directory(), rules, node::folderLevel, http.bodies(), blocking).routes());
+    routes.addAll(new ExportRoutes(tree, node.directory(), rules.limits(), http.bodies(), blocking).routes());
     return routes;
   }
 
@@ -108,8 +109,8 @@ final class ZooKeeperFrontend implements ServiceFrontend {
   private Started startWithPort(ZooKeeperSettings settings, NodeContext node, MeterRegistry registry, HttpContext http,
       TreeGauges treeGauges) {
     if (settings.gateway().requiresAuthentication() && !settings.port().canAuthenticate()) {
-      LOG.warn("Access control is on, so ZooKeeper's port refuses every client until {}.sasl-users or {}.client-ca is set",
-          ZooKeeperSettings.BLOCK, ZooKeeperSettings.TLS);
+      LOG.warn("Access control is on, so ZooKeeper's port refuses every client until {}.sasl-users, kerberos, tls.client-ca or "
+          + "allow-anonymous is set", ZooKeeperSettings.BLOCK);
     }
     ZooKeeperMetrics metrics = new ZooKeeperMetrics(registry);
     AnswerLatencies latencies = new AnswerLatencies(metrics);

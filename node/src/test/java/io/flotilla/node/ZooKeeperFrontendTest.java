@@ -9,6 +9,7 @@ import io.flotilla.net.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,9 +23,13 @@ class ZooKeeperFrontendTest {
   @CsvSource(delimiter = '|', value = {
       "zookeeper.host = 0.0.0.0|must be a loopback address",
       "zookeeper { host = 0.0.0.0, sasl-users = USERS }|must be a loopback address",
-      "zookeeper { host = 0.0.0.0, tls { certificate = a, key = b } }|either tls.client-ca or sasl-users",
-      "zookeeper.max-frame-size = 2 MiB|must fit into flotilla.raft.max-command-size",
-      "zookeeper.max-frame-size = 2 MiB, raft.max-command-size = 3 MiB|must fit into pekko.remote.artery.advanced.maximum-frame-size",
+      "zookeeper { host = 0.0.0.0, tls { certificate = a, key = b } }|one of tls.client-ca, sasl-users",
+      "zookeeper { host = 0.0.0.0, allow-anonymous = on }|must be a loopback address",
+      "zookeeper.kerberos.keytab = USERS|principal = : must be SERVICE/HOST@REALM",
+      "zookeeper.kerberos { keytab = /none, principal = \"zk/h@R\" }|keytab = /none: must be a readable file",
+      "zookeeper.kerberos { keytab = USERS, principal = \"zk/h@R\" }|must be a keytab with an AES key of zk/h@R",
+      "zookeeper.max-frame-size = 3 MiB, raft.max-command-size = 3 MiB|must fit into flotilla.raft.max-command-size",
+      "zookeeper.max-frame-size = 3 MiB }, pekko.remote.artery.advanced { maximum-frame-size = 3 MiB|must fit into pekko.remote",
       "zookeeper.prot = 1|Did you mean flotilla.zookeeper."})
   void aNodeRefusesAnOpenDoorAndWrongSizes(String block, String message) {
     assertThatThrownBy(() -> read(block)).hasMessageContaining("flotilla.zookeeper.").hasMessageContaining(message);
@@ -51,6 +56,25 @@ class ZooKeeperFrontendTest {
 
     assertThat(ZooKeeperFrontend.checked(config, new ConnectionPool(Memory.NONE)).gateway().requiresAuthentication())
         .isEqualTo(isRequired);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "2181"})
+  void theSizesOfMessagesFollowThatOfAFrame(int port) throws IOException {
+    NodeSettings settings = read("zookeeper { port = %d, max-frame-size = 10 MiB }".formatted(port));
+
+    assertThat(settings.raft().maxCommandBytes()).isGreaterThan(10 << 20);
+    assertThat(settings.config().getBytes("pekko.remote.artery.advanced.maximum-frame-size")).isGreaterThan(10 << 20);
+    assertThat(settings.config().getInt("pekko.remote.artery.advanced.buffer-pool-size")).isEqualTo(3);
+    assertThat(settings.config().getInt("pekko.remote.artery.advanced.large-buffer-pool-size")).isEqualTo(3);
+  }
+
+  @Test
+  void anonymousClientsNeedTheirSetting() {
+    var config = ConfigFactory.parseString("flotilla { access = on, zookeeper { port = 2181, allow-anonymous = on } }")
+        .withFallback(ConfigFactory.load());
+
+    assertThat(ZooKeeperFrontend.checked(config, new ConnectionPool(Memory.NONE)).gateway().requiresAuthentication()).isFalse();
   }
 
   private NodeSettings read(String block) throws IOException {

@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,9 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
@@ -43,7 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real ZooKeeper's data goes into a cluster, is saved there under writes, and is restored into other clusters. */
+/** A real ZooKeeper's data goes into a cluster, is saved there under writes, and goes into other clusters and back. */
 @Tag("slow")
 @Tag("zookeeper")
 class MoveDataTest {
@@ -84,14 +87,78 @@ class MoveDataTest {
     refuseWhereTheTreeHasNoRoom();
   }
 
+  @Test
+  void subtreesJoinAUsedTreeAndGoBackToZooKeeper() throws Exception {
+    Map<String, Seen> original = fillRealZooKeeper();
+    Map<String, Seen> exported;
+    long lastZxid;
+    try (ZooKeeperCluster cluster = ZooKeeperCluster.start(folder.resolve("cluster"), 1, LocalCluster.PATIENT)) {
+      LocalCluster nodes = cluster.nodes();
+      ZooKeeper client = connect(cluster.connectionString());
+      CompletableFuture<String> created = new CompletableFuture<>();
+      client.exists("/queue/large-0000000004", event -> created.complete(event.getType().name()));
+      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/none")).contains("'/none'", "does not have it");
+      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/no/parent")).contains("'/no/parent'");
+
+      assertThat(succeed(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/queue").out()).contains("Imported 6 znodes");
+      succeed(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/old");
+
+      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/queue")).contains("exists already");
+      assertThat(created).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("NodeCreated");
+      exported = read(client);
+      assertThat(below(exported, "/queue")).isEqualTo(below(original, "/queue"));
+      original.keySet().removeIf(path -> path.equals("/") || path.startsWith("/zookeeper"));
+      assertThat(below(exported, "/old/")).isEqualTo(below(original, "/"));
+      lastZxid = client.exists("/", false).getPzxid();
+
+      assertThat(succeed(nodes, "zk", "export", "all").err()).contains("extendedTypesEnabled");
+      succeed(nodes, "zk", "export", "queue", "--from", "/old/queue");
+      assertThat(fail(nodes, "zk", "export", "all")).contains("version-2 exists");
+      assertThat(fail(nodes, "zk", "export", "none", "--from", "/none")).contains("'/none'");
+      assertThat(folder.resolve("none")).doesNotExist();
+      client.close();
+    }
+    assertThat(readFromRealZooKeeper("all", lastZxid)).isEqualTo(exported);
+    Map<String, Seen> queue = readFromRealZooKeeper("queue", lastZxid);
+    assertThat(below(queue, "/old/queue")).isEqualTo(below(exported, "/old/queue"));
+    assertThat(queue).doesNotContainKeys("/queue", "/old/a");
+  }
+
+  /** By the rest of their paths. */
+  private static Map<String, Seen> below(Map<String, Seen> znodes, String prefix) {
+    return znodes.keySet().stream().filter(path -> path.startsWith(prefix))
+        .collect(Collectors.toMap(path -> path.substring(prefix.length()), znodes::get));
+  }
+
+  private Map<String, Seen> readFromRealZooKeeper(String dataDir, long lastZxid) throws Exception {
+    FileTxnSnapLog files = new FileTxnSnapLog(folder.resolve(dataDir).toFile(), folder.resolve(dataDir).toFile());
+    ZooKeeperServer server = new ZooKeeperServer(files, 2_000, "");
+    NIOServerCnxnFactory port = listen(server);
+    try {
+      assertThat(server.getZxid()).isGreaterThan(lastZxid);
+      ZooKeeper client = connect("127.0.0.1:" + port.getLocalPort());
+      Map<String, Seen> znodes = read(client);
+      client.close();
+      return znodes;
+    } finally {
+      port.shutdown();
+      files.close();
+    }
+  }
+
+  private static NIOServerCnxnFactory listen(ZooKeeperServer server) throws IOException, InterruptedException {
+    NIOServerCnxnFactory port = new NIOServerCnxnFactory();
+    port.configure(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    port.startup(server);
+    return port;
+  }
+
   /** Returns the znodes as they are once the ephemeral one is gone. */
   private Map<String, Seen> fillRealZooKeeper() throws Exception {
     System.setProperty("zookeeper.extendedTypesEnabled", "true");
     FileTxnSnapLog files = new FileTxnSnapLog(folder.resolve("logs").toFile(), folder.resolve("data").toFile());
     ZooKeeperServer server = new ZooKeeperServer(files, 2_000, "");
-    NIOServerCnxnFactory port = new NIOServerCnxnFactory();
-    port.configure(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-    port.startup(server);
+    NIOServerCnxnFactory port = listen(server);
     ZooKeeper client = connect("127.0.0.1:" + port.getLocalPort());
     try {
       changeAtRandom(client, new Random(1));

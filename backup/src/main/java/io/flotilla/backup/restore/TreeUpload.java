@@ -18,7 +18,12 @@ public final class TreeUpload extends Upload<SavedZnode> {
 
   /** Closes the tree for sessions. */
   public TreeUpload(TreeCalls tree, CommandContext context) throws IOException {
-    super(tree, tree.begin(), SavedZnode.PAGE_BYTES, WORDS, context);
+    this(tree, tree.begin(), context);
+  }
+
+  /** Continues an attempt that the caller has begun. */
+  public TreeUpload(TreeCalls tree, long attempt, CommandContext context) {
+    super(tree, attempt, SavedZnode.PAGE_BYTES, WORDS, context);
     this.tree = tree;
   }
 

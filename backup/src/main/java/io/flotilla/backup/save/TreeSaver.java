@@ -49,6 +49,7 @@ final class TreeSaver implements PartSaver {
     return switch (step) {
       case TreeBackup.Page page -> page;
       case TreeBackup.Refused(var reason) -> throw PartRefusal.lasting(reason + advice);
+      case TreeBackup.Lost(var reason) -> throw PartRefusal.temporary(reason + advice);
       case TreeBackup.Failed(var reason) -> throw PartRefusal.temporary(reason + advice);
     };
   }

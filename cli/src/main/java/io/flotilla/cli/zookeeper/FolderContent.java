@@ -15,15 +15,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.zookeeper.Quotas;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.DataNode;
@@ -37,19 +38,28 @@ final class FolderContent {
   private static final int AROUND_NAMES_BYTES = 88;
 
   private final Replay.Result source;
+  private final SubtreeMove move;
   private final long containerDelayMillis;
   private final long nowMillis;
   private final List<SavedZnode> znodes = new ArrayList<>();
   /** Most znodes share a few lists. */
   private final Map<List<ACL>, List<Acl>> acls = new HashMap<>();
   private final SortedSet<String> unknownSchemes = new TreeSet<>();
+  private final Set<Long> owners = new HashSet<>();
+  /** The sizes of the lists of children, by their parents' paths in the cluster. */
+  private final Map<String, Long> listBytes = new TreeMap<>();
   private long ephemerals;
 
-  FolderContent(Replay.Result source, long containerDelayMillis, long nowMillis) {
+  FolderContent(Replay.Result source, SubtreeMove move, long containerDelayMillis, long nowMillis) {
     this.source = source;
+    this.move = move;
     this.containerDelayMillis = containerDelayMillis;
     this.nowMillis = nowMillis;
-    Deque<String> unread = new ArrayDeque<>(List.of(Paths.ROOT)); // No recursion, because a tree can be very deep.
+    DataNode top = source.tree().getNode(move.from());
+    if (top == null || kindOf(top.stat.getEphemeralOwner()) instanceof ZnodeKind.Ephemeral) {
+      throw new CommandFailedException(SavedZnode.describe(move.from(), "ZooKeeper's folder does not have it, or it is ephemeral"));
+    }
+    Deque<String> unread = new ArrayDeque<>(List.of(move.from())); // No recursion, because a tree can be very deep.
     while (!unread.isEmpty()) {
       String path = unread.pop();
       DataNode node = source.tree().getNode(path);
@@ -68,8 +78,9 @@ final class FolderContent {
     return source.zxid();
   }
 
+  /** Of a subtree, those that have ephemeral znodes in it. */
   long sessions() {
-    return source.sessions().size();
+    return move.isWholeTree() ? source.sessions().size() : owners.size();
   }
 
   long ephemerals() {
@@ -79,13 +90,16 @@ final class FolderContent {
   /** What behaves differently from now on, in sentences. */
   List<String> warnings(long maxAnswerBytes) {
     List<String> warnings = new ArrayList<>();
-    for (SavedZnode znode : znodes) {
-      long bytes = AROUND_NAMES_BYTES + source.tree().getNode(znode.path()).getChildren().stream().mapToLong(Jute::sizeOf).sum();
+    listBytes.forEach((path, bytes) -> {
       if (bytes > maxAnswerBytes) {
-        warnings.add("Clients cannot list the children of " + znode.describe(
+        warnings.add("Clients cannot list the children of " + SavedZnode.describe(path,
             "their names take %s bytes, and a response has at most %s. Give the nodes a heap of 64 times the names' size."
                 .formatted(bytes, maxAnswerBytes)));
       }
+    });
+    DataNode ownQuotas = source.tree().getNode(move.from().equals(Paths.ROOT) ? Paths.QUOTA : Paths.QUOTA + move.from());
+    if (!move.isWholeTree() && ownQuotas != null && !ownQuotas.getChildren().isEmpty()) {
+      warnings.add("The subtree's quotas are not imported. Set them again with zkCli's setquota.");
     }
     if (!unknownSchemes.isEmpty()) {
       warnings.add("ACL entries with these schemes are kept, but apply to no client: %s."
@@ -105,13 +119,17 @@ final class FolderContent {
     ZnodeKind kind = kindOf(stat.getEphemeralOwner());
     if (kind instanceof ZnodeKind.Ephemeral) {
       ephemerals++;
+      owners.add(stat.getEphemeralOwner());
       if (!node.getChildren().isEmpty()) {
         throw new CommandFailedException(SavedZnode.describe(path, "it is ephemeral, but has children"));
       }
-    } else if (!path.equals(ZooDefs.CONFIG_NODE)) {
+    } else if (move.takes(path)) {
+      if (!node.getChildren().isEmpty()) {
+        listBytes.put(move.targetOf(path), AROUND_NAMES_BYTES + node.getChildren().stream().mapToLong(Jute::sizeOf).sum());
+      }
       long ageMillis = kind instanceof ZnodeKind.Ttl(long millis) ? Math.clamp(nowMillis - stat.getMtime(), 0, millis) : 0;
       // On disk, cversion counts only the creates.
-      znodes.add(new SavedZnode(path, Optional.ofNullable(node.getData()), aclOf(path, node), kind,
+      znodes.add(new SavedZnode(move.targetOf(path), Optional.ofNullable(node.getData()), aclOf(path, node), kind,
           new Znode.Stamp(stat.getCzxid(), stat.getCtime()), new Znode.Stamp(stat.getMzxid(), stat.getMtime()),
           stat.getVersion(), stat.getAversion(), stat.getCversion(), stat.getPzxid(), ageMillis));
     }

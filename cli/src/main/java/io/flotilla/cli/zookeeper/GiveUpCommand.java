@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla zk give-up}. */
-@Command(name = "give-up", description = "Aborts an unfinished import or restore of the tree, so that clients can connect. Needs admin.")
+@Command(name = "give-up", description = "Aborts an unfinished import or restore of the tree or a subtree. Needs admin.")
 final class GiveUpCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;

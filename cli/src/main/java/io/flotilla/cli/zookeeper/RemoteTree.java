@@ -54,6 +54,21 @@ public final class RemoteTree implements TreeCalls {
     return stateOf(isOlderNode ? nodes.send(Request.of("POST", PATH)) : answer).attempt();
   }
 
+  /** Returns the number of the attempt. Clients go on meanwhile. */
+  long beginSubtree(String target) throws IOException {
+    Endpoints.Answer answer = nodes.send(Request.json("POST", "%s/%s/subtree".formatted(PATH, state("").attempt() + 1),
+        Map.of("target", target, "nonce", ThreadLocalRandom.current().nextLong(1L << 53))));
+    return stateOf(throwUnlessKnown(answer)).attempt();
+  }
+
+  /** For a route that release 1.4.0 lacks. The caller has seen that the cluster has a tree. */
+  static Endpoints.Answer throwUnlessKnown(Endpoints.Answer answer) {
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+      throw new CommandFailedException("the node runs an older version; upgrade the cluster first");
+    }
+    return answer;
+  }
+
   @Override
   public void load(long attempt, long after, byte[] lines) throws IOException {
     String path = "%s/%s/znodes?after=%s".formatted(PATH, attempt, after);

@@ -9,6 +9,7 @@ import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
+import io.flotilla.zookeeper.tree.Paths;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,13 +20,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code flotilla zk import}. It reads and checks everything before it closes the cluster's tree. */
-@Command(name = "import", description = "Loads the data of a stopped ZooKeeper into the cluster's unused tree. Needs admin.",
+/** {@code flotilla zk import}. It reads and checks everything before it changes the cluster. */
+@Command(name = "import", description = "Loads the tree or a subtree from the folder of a stopped ZooKeeper server. Needs admin.",
     footer = {"", "Keeps data, ACLs, Stat, sequence numbers, containers, TTLs and the zxid. Drops sessions and ephemeral znodes. "
-        + "Only reads ZooKeeper's folders. Clients cannot connect until the import completes. If it is interrupted, rerun it."})
+        + "Only reads ZooKeeper's folders. If it is interrupted, rerun it.", "",
+        "The whole tree needs an unused cluster, whose clients cannot connect until the import completes. A subtree appears at once, "
+        + "while other clients go on."})
 final class ZkImportCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
@@ -38,6 +42,12 @@ final class ZkImportCommand implements Callable<Integer> {
 
   @Option(names = "--log-dir", paramLabel = "DIR", description = "its dataLogDir, if zoo.cfg has one")
   private Optional<Path> logDir = Optional.empty();
+
+  @Option(names = "--from", paramLabel = "PATH", description = "import only this subtree, such as /kafka (default: /)")
+  private String from = Paths.ROOT;
+
+  @Option(names = "--into", paramLabel = "PATH", description = "its new path, which must not exist (default: that of --from)")
+  private Optional<String> into = Optional.empty();
 
   @Option(names = "--json", description = "print JSON")
   private boolean json;
@@ -53,13 +63,17 @@ final class ZkImportCommand implements Callable<Integer> {
   }
 
   private int run() throws IOException, InterruptedException {
+    SubtreeMove move = chosenMove();
     ZooKeeperFolder folder = ZooKeeperFolder.open(dataDir, logDir);
     RemoteTree tree = new RemoteTree(endpoints, spec.commandLine().getErr());
     TreeCalls.State state = tree.state("");
-    state.requireUnused("stop its clients and delete their znodes, or use a new cluster");
-    FolderContent content = read(folder, state);
+    if (move.isWholeTree()) {
+      state.requireUnused("stop its clients and delete their znodes, use a new cluster, or import a subtree with --from or --into");
+    }
+    FolderContent content = read(folder, move, state);
     Iterator<SavedZnode> znodes = content.znodes().iterator();
-    try (TreeUpload upload = new TreeUpload(tree, TerminalContext.of(spec))) {
+    long attempt = move.isWholeTree() ? tree.begin() : tree.beginSubtree(move.into());
+    try (TreeUpload upload = new TreeUpload(tree, attempt, TerminalContext.of(spec))) {
       upload.send(() -> znodes.hasNext() ? Optional.of(znodes.next()) : Optional.empty(), content.znodes().size());
       folder.requireUnchanged();
       long zxid = upload.finish(content.zxid());
@@ -70,10 +84,18 @@ final class ZkImportCommand implements Callable<Integer> {
     return 0;
   }
 
-  private FolderContent read(ZooKeeperFolder folder, TreeCalls.State state) throws IOException, InterruptedException {
+  private SubtreeMove chosenMove() {
+    SubtreeMove move = new SubtreeMove(SubtreeMove.checked(spec, "--from", from), SubtreeMove.checked(spec, "--into", into.orElse(from)));
+    if (move.into().equals(Paths.ROOT) && !move.isWholeTree()) {
+      throw new ParameterException(spec.commandLine(), "--into = /: must be a path that does not exist, unless --from is / too");
+    }
+    return move;
+  }
+
+  private FolderContent read(ZooKeeperFolder folder, SubtreeMove move, TreeCalls.State state) throws IOException, InterruptedException {
     FolderContent content;
     try (Replay replay = new Replay(folder, this::say)) {
-      content = new FolderContent(replay.run(), state.containerDelayMillis(), System.currentTimeMillis());
+      content = new FolderContent(replay.run(), move, state.containerDelayMillis(), System.currentTimeMillis());
     }
     for (SavedZnode znode : content.znodes()) {
       Optional<String> problem = znode.problem().map(znode::describe).or(() -> state.limits().problemOf(znode));

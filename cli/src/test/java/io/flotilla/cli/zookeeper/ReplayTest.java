@@ -208,7 +208,7 @@ class ReplayTest {
 
   private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {
     try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), notes::add)) {
-      return new FolderContent(replay.run(), 1, NOW_MILLIS);
+      return new FolderContent(replay.run(), SubtreeMove.WHOLE_TREE, 1, NOW_MILLIS);
     }
   }
 

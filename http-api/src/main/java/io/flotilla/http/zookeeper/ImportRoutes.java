@@ -1,5 +1,6 @@
 package io.flotilla.http.zookeeper;
 
+import com.typesafe.config.Config;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.ZnodeLines;
 import io.flotilla.cluster.ClusterDirectory;
@@ -11,6 +12,8 @@ import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
+import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
 import io.flotilla.zookeeper.transfer.TreeImports;
@@ -29,9 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** {@code /v1/zookeeper/import}: the steps that load a tree. Each may be repeated, on any node. */
+/** {@code /v1/zookeeper/import}: the steps that load a tree or a subtree. Each may be repeated, on any node. */
 public final class ImportRoutes {
   private static final String PATH = "/v1/zookeeper/import";
   private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -41,17 +45,27 @@ public final class ImportRoutes {
   private final TreeImports imports;
   private final ClusterDirectory directory;
   private final ZnodeLimits limits;
-  private final Duration containerDelay;
+  private final Rules rules;
+  private final IntSupplier folderLevel;
   private final Bodies bodies;
   private final Executor blocking;
 
+  /** What this node's settings say about a znode that a client creates. */
+  public record Rules(ZnodeLimits limits, Duration containerDelay, boolean enforcesQuotas) {
+    public static Rules from(Config root) {
+      SettingsReader block = SettingsReader.ofBlock(root, ZooKeeperSettings.BLOCK);
+      return new Rules(ZnodeLimits.from(root), block.duration("container-delay"), block.isOn("enforce-quotas"));
+    }
+  }
+
   /** {@code blocking} parses the pages. */
-  public ImportRoutes(TreeClient tree, ClusterDirectory directory, ZnodeLimits limits, Duration containerDelay,
-      Bodies bodies, Executor blocking) {
+  public ImportRoutes(TreeClient tree, ClusterDirectory directory, Rules rules, IntSupplier folderLevel, Bodies bodies,
+      Executor blocking) {
     this.imports = new TreeImports(tree, LIMIT);
     this.directory = directory;
-    this.limits = limits;
-    this.containerDelay = containerDelay;
+    this.limits = rules.limits();
+    this.rules = rules;
+    this.folderLevel = folderLevel;
     this.bodies = bodies;
     this.blocking = blocking;
   }
@@ -60,6 +74,7 @@ public final class ImportRoutes {
     return List.of(
         Route.get(PATH, RequiredPermission.ADMIN, this::state),
         Route.post(PATH, RequiredPermission.ADMIN, this::begin),
+        Route.post(PATH + "/{attempt}/subtree", RequiredPermission.ADMIN, this::beginSubtree),
         Route.post(PATH + "/{attempt}/znodes", RequiredPermission.ADMIN, this::load),
         Route.post(PATH + "/{attempt}/finish", RequiredPermission.ADMIN, this::finish),
         Route.delete(PATH + "/{attempt}", RequiredPermission.ADMIN, this::giveUp));
@@ -81,6 +96,18 @@ public final class ImportRoutes {
     return answer(call, () -> attempt.isPresent()
         ? imports.begin(new TreeCommand.BeginImport(attempt.getAsLong(), zxid.getAsLong(), nonce.getAsLong()))
         : imports.begin(ThreadLocalRandom.current().nextLong()));
+  }
+
+  private CompletionStage<Response> beginSubtree(Call call) {
+    long attempt = attemptOf(call);
+    return bodies.readObject(call, List.of("target", "nonce"), body -> {
+      var begin = new TreeCommand.BeginSubtreeImport(attempt, body.number("nonce"), body.string("target"), rules.enforcesQuotas());
+      if (folderLevel.getAsInt() < TreeCommand.BeginSubtreeImport.LEVEL) {
+        return CompletableFuture.completedFuture(conflict("the import of a subtree needs level %d; run: flotilla upgrade finish"
+            .formatted(TreeCommand.BeginSubtreeImport.LEVEL)));
+      }
+      return answer(call, () -> imports.beginSubtree(begin));
+    });
   }
 
   private CompletionStage<Response> load(Call call) {
@@ -173,7 +200,7 @@ public final class ImportRoutes {
     document.put("maxDataBytes", limits.maxDataBytes());
     document.put("maxZnodeBytes", limits.maxBytes());
     document.put("maxAnswerBytes", limits.maxAnswerBytes());
-    document.put("containerDelayMillis", containerDelay.toMillis());
+    document.put("containerDelayMillis", rules.containerDelay().toMillis());
     return document;
   }
 }

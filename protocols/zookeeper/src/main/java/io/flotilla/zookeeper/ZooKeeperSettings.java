@@ -10,6 +10,7 @@ import io.flotilla.port.TcpServer;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
+import io.flotilla.zookeeper.socket.Kerberos;
 import io.flotilla.zookeeper.socket.PortSettings;
 import io.flotilla.zookeeper.socket.SaslUsers;
 import java.nio.file.Path;
@@ -44,6 +45,11 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
     return SettingsReader.of(root).integer(PORT, 0, SettingsReader.MAX_PORT) != 0;
   }
 
+  /** Whether only ACLs protect the tree, whatever {@code flotilla.access} says. */
+  public static boolean allowsAnonymous(Config root) {
+    return SettingsReader.ofBlock(root, BLOCK).isOn("allow-anonymous");
+  }
+
   /**
    * Reads the block of a node that has the port.
    *
@@ -61,7 +67,8 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         maxFrameBytes,
         maxBytesInFlight(root, limits.heapBytes()),
         tls,
-        saslUsers(block));
+        saslUsers(block),
+        Kerberos.from(root, BLOCK + ".kerberos"));
     Duration minTimeout = block.duration("min-session-timeout", SHORTEST_TIMEOUT, LONGEST_TIME);
     GatewaySettings gateway = new GatewaySettings(minTimeout,
         block.duration("max-session-timeout", minTimeout, LONGEST_TIME),
@@ -71,7 +78,7 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         block.integer("max-sessions", 1, MAX_COUNT),
         pool.newQuota(watches),
         SuperUsers.read(root),
-        controlsAccess,
+        controlsAccess && !allowsAnonymous(root),
         block.isOn("legacy-errors"),
         block.isOn("local-reads"),
         block.isOn("enforce-quotas"));
@@ -89,6 +96,11 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
 
   private static Memory memoryOfConnection(Config root) {
     return CONNECTION.plus(ServerTls.memoryIf(TlsSettings.ofServer(root, TLS).isPresent()));
+  }
+
+  /** A node without the port needs it too, because it may have a replica of the tree. */
+  public static int maxFrameBytes(Config root) {
+    return maxFrameBytes(SettingsReader.ofBlock(root, BLOCK));
   }
 
   private static int maxFrameBytes(SettingsReader block) {

@@ -107,7 +107,7 @@ final class RawClient implements AutoCloseable {
     return nextFrame().map(ByteBuffer::wrap).map(frame -> new Answer(frame.getInt(), frame.getLong(), frame.getInt(), frame.remaining()));
   }
 
-  private Optional<byte[]> nextFrame() throws IOException {
+  Optional<byte[]> nextFrame() throws IOException {
     try {
       byte[] frame = new byte[in.readInt()];
       in.readFully(frame);

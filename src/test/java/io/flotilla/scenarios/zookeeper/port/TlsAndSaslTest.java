@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZooKeeper's Java client at a node with access control, TLS and SASL. */
 @Tag("slow")
@@ -105,10 +107,24 @@ class TlsAndSaslTest {
   }
 
   @Test
-  void aDigestIsNotEnough() throws Exception {
+  void theDigestOfAKnownUserAdmitsButGrantsNoIdentityOfSasl() throws Exception {
+    withCertificate("bob").create("/private", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+    ZooKeeper client = connect(tls());
+    client.addAuthInfo("digest", "unknown:secret".getBytes(UTF_8));
+    client.addAuthInfo("digest", "admin:other".getBytes(UTF_8));
+
+    assertThat(client.whoAmI()).extracting(ClientInfo::getAuthScheme).containsOnly("ip", "digest");
+    assertThatThrownBy(() -> client.getData("/private", false, null)).isInstanceOf(KeeperException.NoAuthException.class);
+  }
+
+  /** Only four digests of a connection are checked. */
+  @ParameterizedTest
+  @ValueSource(strings = {"alice:guess", "alice:other", "alice:", "a:1 a:2 a:3 a:4 alice:secret"})
+  void aWrongDigestIsNotEnough(String digests) throws Exception {
     node.expectClose("not_authenticated", () -> {
       ZooKeeper client = connect(tls());
-      client.addAuthInfo("digest", "alice:secret".getBytes(UTF_8));
+      Await.until("the client is connected, so it keeps the order", () -> client.getState().isConnected());
+      List.of(digests.split(" ", -1)).forEach(digest -> client.addAuthInfo("digest", digest.getBytes(UTF_8)));
 
       assertThatThrownBy(() -> client.exists("/", false)).isInstanceOf(KeeperException.SessionClosedRequireAuthException.class);
     });

@@ -18,6 +18,11 @@ public interface ClientSocket {
   /** Takes the next step of the connection's SASL exchange. */
   SaslStep sasl(byte[] token);
 
+  /** Whether the file of users has this name and password. If so, the connection now belongs to that user. */
+  default boolean maybeLogIn(String name, String password) {
+    return false;
+  }
+
   /**
    * Sends frames in order, each after its length. The arrays may be shared between sockets.
    *

@@ -13,15 +13,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.SetSASLResponse;
 
-/** What a connection has proved. No password gets beyond this class. */
+/** What a connection has proved. No password gets into the tree, or into a log. */
 final class Credentials {
   /** The identities travel in each request batch. */
   private static final int MAX_BYTES = 8 * 1024;
   /** The log shows a longer name as cut. */
   private static final int MAX_NAME_LENGTH = ServedRequest.MAX_KEY_LENGTH + 1;
+  /** Later digests only count for ACLs. Otherwise one connection could try any number of passwords. */
+  private static final int MAX_CHECKED_DIGESTS = 4;
   private static final byte[] NO_BODY = new byte[0];
 
   /** The result of an {@code auth}, or of a step of SASL. */
@@ -35,6 +38,9 @@ final class Credentials {
   private final ClientSocket socket;
   private Caller caller;
   private String unprovenUser = "";
+  /** A digest with a password from the file proves this user. It never grants the identity of the scheme sasl. */
+  private Optional<User> digestUser = Optional.empty();
+  private int checkedDigests;
 
   Credentials(GatewaySettings settings, ClientSocket socket) {
     this.settings = settings;
@@ -55,16 +61,15 @@ final class Credentials {
   }
 
   User user() {
-    return settings.userOf(caller.identities());
+    return digestUser.orElseGet(() -> settings.userOf(caller.identities()));
   }
 
-  /** A digest does not count, because any password is accepted. */
   boolean isAdmitted() {
-    return !settings.requiresAuthentication() || has(Identity.SASL) || has(Identity.X509);
+    return !settings.requiresAuthentication() || digestUser.isPresent() || has(Identity.SASL) || has(Identity.X509);
   }
 
   Refusal.Cause whyNotAdmitted() {
-    return has(Identity.DIGEST) ? RefusalCauses.ONLY_DIGEST : RefusalCauses.NO_LOGIN;
+    return has(Identity.DIGEST) ? RefusalCauses.WRONG_DIGEST : RefusalCauses.NO_LOGIN;
   }
 
   /** The proven user, or else the name that the client has given last. Empty if there is neither. */
@@ -92,19 +97,34 @@ final class Credentials {
     int colon = text.indexOf(':');
     unprovenUser = text.substring(0, Math.clamp(colon, 0, MAX_NAME_LENGTH));
     String user = colon < 0 ? text : text.substring(0, colon);
+    if (colon >= 0) {
+      maybeLogIn(user, text.substring(colon + 1));
+    }
     byte[] hash = hash("SHA-1", text.getBytes(StandardCharsets.UTF_8));
     return add(new Identity(Identity.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash)), NO_BODY);
+  }
+
+  private void maybeLogIn(String name, String password) {
+    if (!(user() instanceof User.Named) && checkedDigests < MAX_CHECKED_DIGESTS) {
+      checkedDigests++;
+      digestUser = socket.maybeLogIn(name, password) ? Optional.of(new User.Named(name)) : Optional.empty();
+    }
   }
 
   Outcome onSasl(Request.Sasl sasl) {
     return switch (socket.sasl(sasl.token())) {
       case SaslStep.Challenge(var challenge) -> new Accepted(bodyOf(challenge));
-      case SaslStep.Authenticated(var last, var name) -> add(new Identity(Identity.SASL, name), bodyOf(last));
+      case SaslStep.Authenticated(var last, var name) -> add(new Identity(Identity.SASL, name), bodyOfLast(last));
       case SaslStep.Failed(var name, var cause) -> {
         unprovenUser = name;
         yield new Refused(cause);
       }
     };
+  }
+
+  /** After Kerberos, the Java client holds back its requests until it gets a token that is null. */
+  private static byte[] bodyOfLast(byte[] saslToken) {
+    return bodyOf(saslToken.length == 0 ? null : saslToken);
   }
 
   private static byte[] bodyOf(byte[] saslToken) {

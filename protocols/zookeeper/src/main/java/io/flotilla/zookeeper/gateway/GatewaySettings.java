@@ -11,7 +11,7 @@ import java.util.List;
  * The gateway's part of {@code flotilla.zookeeper}. {@code application.conf} explains each value.
  *
  * @param maxHeldBytes for the answers that have not yet gone to their sockets, and as much again for such events. No answer is larger
- * @param requiresAuthentication whether a client needs a certificate or SASL
+ * @param requiresAuthentication whether a client needs a certificate, SASL, or the digest of a known user
  */
 public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
     int maxHeldBytes, int maxSessions, Quota watches, List<Identity> superUsers, boolean requiresAuthentication,
@@ -27,7 +27,7 @@ public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTim
     return maxFrameBytes + ANSWER_EXTRA_BYTES;
   }
 
-  /** Only SASL and a certificate prove a user, because a digest is accepted with any password. */
+  /** A digest among the identities proves no user, because it is accepted with any password. */
   User userOf(List<Identity> identities) {
     for (Identity identity : identities) {
       if (identity.scheme().equals(Identity.SASL) || identity.scheme().equals(Identity.X509)) {

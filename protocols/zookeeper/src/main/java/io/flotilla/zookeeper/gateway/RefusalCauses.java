@@ -12,11 +12,16 @@ public final class RefusalCauses {
   static final String MAX_FRAME_SIZE = "flotilla.zookeeper.max-frame-size";
   static final String MAX_BYTES_IN_FLIGHT = "flotilla.zookeeper.max-bytes-in-flight";
   private static final String SASL_USERS = "flotilla.zookeeper.sasl-users";
+  private static final String KERBEROS = "flotilla.zookeeper.kerberos";
 
   public static final Refusal.Cause SASL_IS_OFF =
       new Refusal.Cause(UNSUPPORTED, "the client uses SASL, but this node has no SASL users", SASL_USERS);
   public static final Refusal.Cause NOT_DIGEST_MD5 =
-      new Refusal.Cause(UNSUPPORTED, "the SASL token is not valid DIGEST-MD5; other mechanisms, such as Kerberos, are not supported");
+      new Refusal.Cause(UNSUPPORTED, "the SASL token is neither valid DIGEST-MD5 nor Kerberos");
+  public static final Refusal.Cause KERBEROS_IS_OFF =
+      new Refusal.Cause(UNSUPPORTED, "the client uses Kerberos, but this node has no keytab", KERBEROS + ".keytab");
+  public static final Refusal.Cause UNMAPPED_PRINCIPAL =
+      new Refusal.Cause(CREDENTIALS, "no rule maps the Kerberos principal to a short name", KERBEROS + ".auth-to-local");
   public static final Refusal.Cause UNKNOWN_SASL_USER =
       new Refusal.Cause(CREDENTIALS, "the SASL user is not in the file, which is read at startup", SASL_USERS);
   public static final Refusal.Cause WRONG_SASL_PASSWORD = new Refusal.Cause(CREDENTIALS, "the SASL password is wrong", SASL_USERS);
@@ -27,9 +32,9 @@ public final class RefusalCauses {
   public static final Refusal.Cause OTHER_PROTOCOL = new Refusal.Cause(UNSUPPORTED, "the client's bytes are not ZooKeeper's protocol");
 
   static final Refusal.Cause NO_LOGIN =
-      new Refusal.Cause(CREDENTIALS, "the client has not authenticated; it needs SASL or a certificate", SASL_USERS);
-  static final Refusal.Cause ONLY_DIGEST = new Refusal.Cause(CREDENTIALS,
-      "the client has only a digest, which does not authenticate it; it needs SASL or a certificate", SASL_USERS);
+      new Refusal.Cause(CREDENTIALS, "the client has not authenticated; it needs SASL, a digest or a certificate", SASL_USERS);
+  static final Refusal.Cause WRONG_DIGEST = new Refusal.Cause(CREDENTIALS,
+      "the client has only a digest, whose name and password are not in the file", SASL_USERS);
   static final Refusal.Cause NO_CERTIFICATE = new Refusal.Cause(CREDENTIALS,
       "the client asks for the scheme x509, but has presented no certificate", "flotilla.zookeeper.tls.client-ca");
   static final Refusal.Cause GROUP_IS_FULL = new Refusal.Cause(LIMIT,
@@ -40,6 +45,11 @@ public final class RefusalCauses {
 
   public static Refusal.Cause ofLargeFrame(int bytes) {
     return new Refusal.Cause(LIMIT, "a request of %s bytes is too large".formatted(bytes), MAX_FRAME_SIZE);
+  }
+
+  /** {@code problem} must not quote the client's bytes. */
+  public static Refusal.Cause ofTicket(String problem) {
+    return new Refusal.Cause(CREDENTIALS, "the Kerberos ticket is refused: " + problem, KERBEROS + ".keytab");
   }
 
   public static Refusal.Cause ofWord(String word) {

@@ -55,6 +55,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private final Inbox inbox;
   private final Holdings.Holding place;
   private final ClientAddress address;
+  private final SaslUsers users;
   private final SaslExchange sasl;
   private final AtomicLong unsentBytes = new AtomicLong();
   private volatile boolean isPaused;
@@ -75,7 +76,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     this.sockets = sockets;
     this.gateway = gateway;
     this.words = words;
-    sasl = new SaslExchange(settings.saslUsers());
+    users = settings.saslUsers();
+    sasl = new SaslExchange(users, settings.kerberos());
     account = sockets.room().newAccount(gateway.userOf(List.of()));
     room = account.newShare(() -> onPortThread(this::onStalled));
     inbox = new Inbox(room, sockets.readSizes(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
@@ -195,10 +197,23 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   public SaslStep sasl(byte[] token) {
     SaslStep step = sasl.next(token);
     if (step instanceof SaslStep.Authenticated(_, var name)) {
-      account.logIn(new User.Named(name));
-      onPortThread(() -> claimPlaceFor(new User.Named(name)));
+      logIn(new User.Named(name));
     }
     return step;
+  }
+
+  @Override
+  public boolean maybeLogIn(String name, String password) {
+    boolean isRight = users.hasPassword(name, password);
+    if (isRight) {
+      logIn(new User.Named(name));
+    }
+    return isRight;
+  }
+
+  private void logIn(User user) {
+    account.logIn(user);
+    onPortThread(() -> claimPlaceFor(user));
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param maxBytesInFlight for the requests of all connections
  */
 public record PortSettings(String host, int port, Quota connections, int maxFrameBytes, long maxBytesInFlight,
-    Optional<TlsSettings> tls, SaslUsers saslUsers) {
+    Optional<TlsSettings> tls, SaslUsers saslUsers, Optional<Kerberos> kerberos) {
   /** Unsent frames are in direct memory, whose limit may be far below the heap. */
   public static final int MAX_UNSENT_BYTES = 96 << 20;
 
@@ -40,7 +40,7 @@ public record PortSettings(String host, int port, Quota connections, int maxFram
 
   /** Whether a client can prove who it is. */
   public boolean canAuthenticate() {
-    return acceptsCertificates() || !saslUsers.isEmpty();
+    return acceptsCertificates() || !saslUsers.isEmpty() || kerberos.isPresent();
   }
 
   boolean acceptsCertificates() {

@@ -18,32 +18,48 @@ import javax.security.sasl.SaslServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The server's side of DIGEST-MD5 (RFC 2831) for one connection. */
+/** The server's side of DIGEST-MD5 (RFC 2831) for one connection. It passes the tokens of Kerberos to a {@link KerberosExchange}. */
 final class SaslExchange {
   private static final Logger LOG = LoggerFactory.getLogger(SaslExchange.class);
   /** All of ZooKeeper's clients put these two into their digest. */
   private static final String PROTOCOL = "zookeeper";
   private static final String SERVER = "zk-sasl-md5";
-  /** A Kerberos client begins with this byte (RFC 2743 §3.1). The JDK would ignore its token, and only the client would fail. */
+  /** A Kerberos client begins with this byte (RFC 2743 §3.1). ZooKeeper's protocol does not name the mechanism. */
   private static final byte GSSAPI_TAG = 0x60;
 
   private final SaslUsers users;
+  private final Optional<Kerberos> kerberos;
+  /** Only while a ticket is being checked. */
+  private Optional<KerberosExchange> ticket = Optional.empty();
   /** Only during an exchange, so that an idle connection stays small. */
   private Optional<SaslServer> server = Optional.empty();
   /** Present once the client's token has been decoded. */
   private Optional<String> claimedUser = Optional.empty();
   private boolean isPasswordRight;
 
-  SaslExchange(SaslUsers users) {
+  SaslExchange(SaslUsers users, Optional<Kerberos> kerberos) {
     this.users = users;
+    this.kerberos = kerberos;
   }
 
   SaslStep next(byte[] token) {
+    boolean beginsKerberos = server.isEmpty() && token.length > 0 && token[0] == GSSAPI_TAG;
+    return beginsKerberos || ticket.isPresent() ? nextOfKerberos(token) : nextOfDigest(token);
+  }
+
+  private SaslStep nextOfKerberos(byte[] token) {
+    if (kerberos.isEmpty()) {
+      return new SaslStep.Failed("", RefusalCauses.KERBEROS_IS_OFF);
+    }
+    KerberosExchange current = ticket.orElseGet(() -> new KerberosExchange(kerberos.get()));
+    SaslStep step = current.next(token);
+    ticket = step instanceof SaslStep.Challenge ? Optional.of(current) : Optional.empty();
+    return step;
+  }
+
+  private SaslStep nextOfDigest(byte[] token) {
     if (users.isEmpty()) {
       return new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF);
-    }
-    if (server.isEmpty() && token.length > 0 && token[0] == GSSAPI_TAG) {
-      return new SaslStep.Failed("", RefusalCauses.NOT_DIGEST_MD5);
     }
     claimedUser = Optional.empty();
     isPasswordRight = false;

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.cluster.access.Secrets;
 import io.flotilla.text.RawText;
 import io.flotilla.text.TextFile;
 import java.io.IOException;
@@ -66,6 +67,12 @@ public final class SaslUsers {
 
   public boolean isEmpty() {
     return passwords.isEmpty();
+  }
+
+  /** Its time shows neither whether the user exists, nor how much of the password is right. */
+  boolean hasPassword(String name, String password) {
+    boolean isEqual = Secrets.areEqual(Secrets.hash(password), Secrets.hash(passwords.getOrDefault(name, "")));
+    return isEqual && passwords.containsKey(name);
   }
 
   Optional<String> passwordOf(String name) {

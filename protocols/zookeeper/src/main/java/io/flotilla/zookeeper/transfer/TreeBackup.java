@@ -32,8 +32,11 @@ public final class TreeBackup {
   /** An operator must change something first. */
   public record Refused(String reason) implements Step {}
 
-  /** Another backup may succeed. */
+  /** Another attempt may succeed. */
   public record Failed(String reason) implements Step {}
+
+  /** The moment is gone, so only another backup may succeed. */
+  public record Lost(String reason) implements Step {}
 
   /** The token must be random. The caller must {@link #end} the backup. */
   public TreeBackup(TreeClient tree, ZnodeLimits limits, long token) {
@@ -51,6 +54,12 @@ public final class TreeBackup {
   /** Asks the leader, because a follower loses its view when it installs a snapshot. */
   public CompletionStage<Step> nextPage() {
     return tree.ask(new TreeQuery.ReadView(token, lastPath, limits.maxBytes()), Kind.LEADER_QUERY, LIMIT).thenApply(this::stepOf);
+  }
+
+  /** Continues what another instance with the same token has begun. The caller must compare the zxids of the pages. */
+  public CompletionStage<Step> pageAfter(String path) {
+    lastPath = Optional.of(path);
+    return nextPage();
   }
 
   private Step stepOf(TreeOutcome outcome) {
@@ -78,7 +87,7 @@ public final class TreeBackup {
   }
 
   private static Step lacksView(String reason) {
-    return new Failed("the group %s lacks the znodes of the backup's moment: %s".formatted(TreeClient.GROUP, reason));
+    return new Lost("the group %s lacks the znodes of the backup's moment: %s".formatted(TreeClient.GROUP, reason));
   }
 
   /** Frees the view. May be called more than once, and from any thread. */

@@ -27,6 +27,11 @@ public record TreeImports(TreeClient tree, Duration limit) {
     return tree.send(named, true, limit);
   }
 
+  /** The same for a subtree. A full group refuses it. */
+  public CompletionStage<TreeOutcome> beginSubtree(TreeCommand.BeginSubtreeImport named) {
+    return tree.send(named, false, limit);
+  }
+
   /** Begins a new attempt, whose number is in the reply. The token must be random. A late call ends any later attempt. */
   public CompletionStage<TreeOutcome> begin(long token) {
     return state().thenCompose(outcome -> outcome instanceof TreeOutcome.Replied(TreeReply.ImportState state)

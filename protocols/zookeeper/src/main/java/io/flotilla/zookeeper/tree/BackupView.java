@@ -22,7 +22,7 @@ final class BackupView {
   }
 
   TreeReply keep(Tree tree, long token) {
-    if (tree.attempt.isLoading()) {
+    if (tree.isClosed()) {
       return new TreeReply.Importing();
     }
     if (withToken(token).filter(view -> view.znodes().isOpen()).isEmpty()) {

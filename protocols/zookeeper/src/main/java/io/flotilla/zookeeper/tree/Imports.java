@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.tree;
 
+import io.flotilla.raft.machine.meter.Amount;
 import io.flotilla.zookeeper.tree.ImportAttempt.ImportPhase;
 import java.util.HashSet;
 import java.util.List;
@@ -7,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Loads a tree in pages. The pages go into znodes of their own, which replace those of the tree at the end. So no
- * query and no sweep sees half a tree. Each command is checked completely before it changes anything.
+ * Loads a tree or a subtree in pages. The pages go into znodes of their own, which replace or join those of the tree at the end.
+ * So no query and no sweep sees half an import. Each command is checked completely before it changes anything.
  */
 final class Imports {
   private final Tree tree;
@@ -18,15 +19,17 @@ final class Imports {
   }
 
   TreeReply apply(TreeCommand.ImportStep command) {
-    if (!(command instanceof TreeCommand.BeginImport) && command.attempt() != tree.attempt.number()) {
+    boolean begins = command instanceof TreeCommand.BeginImport || command instanceof TreeCommand.BeginSubtreeImport;
+    if (!begins && command.attempt() != tree.attempt.number()) {
       return new TreeReply.ImportRefused("the import %s is not the latest one, which is %s"
           .formatted(command.attempt(), tree.attempt.number()));
     }
     return switch (command) {
-      case TreeCommand.BeginImport begin   -> begin(begin);
-      case TreeCommand.ImportPage page     -> load(page);
-      case TreeCommand.FinishImport finish -> finish(finish);
-      case TreeCommand.GiveUpImport _      -> giveUp();
+      case TreeCommand.BeginImport begin        -> begin(begin);
+      case TreeCommand.BeginSubtreeImport begin -> beginSubtree(begin);
+      case TreeCommand.ImportPage page          -> load(page);
+      case TreeCommand.FinishImport finish      -> finish(finish);
+      case TreeCommand.GiveUpImport _           -> giveUp();
     };
   }
 
@@ -63,6 +66,33 @@ final class Imports {
     }
     tree.attempt = new ImportAttempt(begin.attempt(), begin.token(), ImportPhase.LOADING, Tally.EMPTY, 0);
     tree.imported = Tree.initial().znodes;
+    tree.subtree = Optional.empty();
+    return state();
+  }
+
+  /** It replaces only an import into the same target, whose command was probably killed. */
+  private TreeReply beginSubtree(TreeCommand.BeginSubtreeImport begin) {
+    if (begin.attempt() == tree.attempt.number() && begin.token() == tree.attempt.token()) {
+      return state();
+    }
+    if (!Paths.isOfApplication(begin.target())) {
+      return new TreeReply.Malformed(SavedZnode.describe(begin.target(), "it must be a valid path below /, and outside /zookeeper"));
+    }
+    boolean isOfOtherTarget = tree.attempt.isLoading() && !tree.subtree.map(StagedSubtree::target).equals(Optional.of(begin.target()));
+    if (isOfOtherTarget) {
+      return new TreeReply.ImportRefused("another import is in progress; wait for it, or abort it with: flotilla zk give-up");
+    }
+    if (begin.attempt() - 1 != tree.attempt.number()) {
+      return new TreeReply.ImportRefused("another import has begun meanwhile");
+    }
+    StagedSubtree subtree = new StagedSubtree(begin.target(), begin.enforcesQuotas(), 0).renewedAt(tree.timeMillis());
+    Optional<String> obstacle = subtree.obstacleIn(tree, Amount.NONE);
+    if (obstacle.isPresent()) {
+      return new TreeReply.ImportRefused(obstacle.get());
+    }
+    tree.attempt = new ImportAttempt(begin.attempt(), begin.token(), ImportPhase.LOADING, Tally.EMPTY, 0);
+    tree.imported = new Znodes();
+    tree.subtree = Optional.of(subtree);
     return state();
   }
 
@@ -82,6 +112,7 @@ final class Imports {
       return new TreeReply.Malformed(problem.get());
     }
     page.znodes().forEach(this::add);
+    tree.subtree = tree.subtree.map(subtree -> subtree.renewedAt(tree.timeMillis()));
     return state();
   }
 
@@ -97,17 +128,21 @@ final class Imports {
     return Optional.empty();
   }
 
-  /** Every tree has the built-in znodes, so a page replaces them. */
+  /** Every tree has the built-in znodes, so a page replaces them. A subtree has only the parents below its target. */
   private Optional<String> problemOfPlace(String path, Set<String> earlier) {
-    if (Paths.isBuiltIn(path)) {
+    if (Paths.isBuiltIn(path) && tree.subtree.isEmpty()) {
       return Optional.empty();
     }
     if (earlier.contains(path) || tree.imported.get(path).isPresent()) {
       return Optional.of("it comes twice");
     }
     String parent = Paths.parentOf(path);
-    boolean hasParent = earlier.contains(parent) || tree.imported.get(parent).isPresent();
+    boolean hasParent = isTarget(path) || earlier.contains(parent) || tree.imported.get(parent).isPresent();
     return hasParent ? Optional.empty() : Optional.of("its parent must come before it");
+  }
+
+  private boolean isTarget(String path) {
+    return tree.subtree.isPresent() && tree.subtree.get().target().equals(path);
   }
 
   private void add(SavedZnode saved) {
@@ -115,7 +150,7 @@ final class Imports {
     Optional<Znode> builtIn = znodes.get(saved.path());
     int children = builtIn.map(znode -> znode.children().count()).orElse(0);
     znodes.set(saved.path(), Optional.of(saved.toZnode(children, tree.timeMillis())));
-    if (builtIn.isEmpty()) {
+    if (builtIn.isEmpty() && !isTarget(saved.path())) {
       String parentPath = Paths.parentOf(saved.path());
       znodes.set(parentPath, znodes.get(parentPath).map(Znode::withChildLoaded));
     }
@@ -135,11 +170,32 @@ final class Imports {
     if (finish.zxid() < 0 || finish.zxid() > SavedZnode.MAX_ZXID) {
       return new TreeReply.Malformed("zxid = %s: must be from 0 to %s".formatted(finish.zxid(), SavedZnode.MAX_ZXID));
     }
+    if (tree.subtree.isPresent()) {
+      return finishSubtree(tree.subtree.get(), Math.max(finish.zxid(), attempt.highestZxid() + 1));
+    }
     if (attempt.isLoading()) {
       tree.replaceZnodes(tree.imported, Math.max(tree.zxid() + 1, Math.max(finish.zxid(), attempt.highestZxid())));
       end(ImportPhase.FINISHED);
     }
     return state();
+  }
+
+  private TreeReply finishSubtree(StagedSubtree subtree, long zxid) {
+    Optional<String> obstacle = tree.imported.count() == 0 ? Optional.of("the import has no znodes")
+        : subtree.obstacleIn(tree, tree.imported.amountOf(subtree.target()));
+    if (obstacle.isPresent()) {
+      return new TreeReply.ImportRefused(obstacle.get());
+    }
+    subtree.moveInto(tree, zxid);
+    end(ImportPhase.FINISHED);
+    return state();
+  }
+
+  /** No client notices the pages of a subtree. So after a killed command, they could take their memory forever. */
+  void maybeExpire() {
+    if (tree.subtree.isPresent() && tree.subtree.get().deadlineMillis() <= tree.timeMillis()) {
+      end(ImportPhase.GIVEN_UP);
+    }
   }
 
   private TreeReply giveUp() {
@@ -153,6 +209,7 @@ final class Imports {
   private void end(ImportPhase phase) {
     tree.attempt = tree.attempt.withPhase(phase);
     tree.imported = new Znodes();
+    tree.subtree = Optional.empty();
   }
 
   private TreeReply hasEnded() {

@@ -20,7 +20,7 @@ final class Lifecycle {
   }
 
   TreeReply open(long index, long leastId, TreeCommand.Open open) {
-    if (tree.attempt.isLoading()) {
+    if (tree.isClosed()) {
       return new TreeReply.Importing();
     }
     if (open.login().lastZxidSeen() > tree.zxid()) {
@@ -38,7 +38,7 @@ final class Lifecycle {
 
   /** A late copy can cost the client a reconnect. But its epoch is new, so it never lets an old write through. */
   TreeReply attach(long index, TreeCommand.Attach attach) {
-    if (tree.attempt.isLoading()) {
+    if (tree.isClosed()) {
       return new TreeReply.Importing();
     }
     Login login = attach.login();
@@ -78,6 +78,7 @@ final class Lifecycle {
 
   /** Checks the deadlines again, because a renewal or a write may have come between the alarm and this command. */
   TreeReply sweep() {
+    new Imports(tree).maybeExpire();
     int ended = 0;
     while (ended < MAX_ENDED_PER_SWEEP && (maybeExpireSession() || maybeDeleteZnode())) {
       ended++;
@@ -107,11 +108,12 @@ final class Lifecycle {
   OptionalLong dueMillis() {
     Optional<Session> session = tree.sessions.firstDue();
     Optional<Znodes.Due> znode = tree.znodes.firstDue();
-    if (session.isEmpty() && znode.isEmpty()) {
+    if (session.isEmpty() && znode.isEmpty() && tree.subtree.isEmpty()) {
       return OptionalLong.empty();
     }
     long sessionMillis = session.isPresent() ? session.get().deadlineMillis() : Long.MAX_VALUE;
     long znodeMillis = znode.isPresent() ? znode.get().timeMillis() : Long.MAX_VALUE;
-    return OptionalLong.of(Math.min(sessionMillis, znodeMillis));
+    long importMillis = tree.subtree.isPresent() ? tree.subtree.get().deadlineMillis() : Long.MAX_VALUE;
+    return OptionalLong.of(Math.min(importMillis, Math.min(sessionMillis, znodeMillis)));
   }
 }

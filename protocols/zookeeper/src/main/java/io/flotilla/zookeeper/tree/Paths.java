@@ -7,8 +7,8 @@ import java.util.Set;
 public final class Paths {
   public static final String ROOT = "/";
 
-  static final String RESERVED = "/zookeeper";
-  static final String QUOTA = "/zookeeper/quota";
+  public static final String RESERVED = "/zookeeper";
+  public static final String QUOTA = "/zookeeper/quota";
   static final String CONFIG = "/zookeeper/config";
   static final Set<String> BUILT_IN = Set.of(ROOT, RESERVED, QUOTA, CONFIG);
 
@@ -17,6 +17,16 @@ public final class Paths {
   /** Whether every tree has this znode. It cannot be deleted. */
   public static boolean isBuiltIn(String path) {
     return BUILT_IN.contains(path);
+  }
+
+  /** Whether the path is valid, and neither the root nor in {@code /zookeeper}. */
+  public static boolean isOfApplication(String path) {
+    return isValid(path) && !path.equals(ROOT) && !isWithin(path, RESERVED);
+  }
+
+  /** Whether the path is that of {@code top} or of a descendant. */
+  public static boolean isWithin(String path, String top) {
+    return (path + "/").startsWith(withoutRoot(top) + "/");
   }
 
   /** A malformed path has no parent that could be looked up. */

@@ -3,7 +3,7 @@ package io.flotilla.zookeeper.tree;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.zookeeper.wire.Opcode;
 
-/** Recognises large multis, and the requests whose time grows with the tree. All others visit about a megabyte at most. */
+/** Recognises large multis, the import of a subtree, and the requests whose time grows with the tree. All others visit about a megabyte at most. */
 final class SlowRequests {
   private static final int MANY_EPHEMERALS = 5_000;
   private static final long LARGE_TREE_BYTES = 4 << 20;
@@ -17,6 +17,9 @@ final class SlowRequests {
 
   /** The end of a session deletes all of its ephemeral znodes at once. */
   static boolean isSlowCommand(Tree tree, byte[] bytes) {
+    if (tree.subtree.isPresent() && isImportStep(bytes)) {
+      return true;
+    }
     boolean mayEndMany = tree.znodes.ephemeralCount() >= MANY_EPHEMERALS && bytes.length <= MAX_ENDING_BYTES;
     if (!mayEndMany && bytes.length < LARGE_MULTI_BYTES) {
       return false;
@@ -24,6 +27,14 @@ final class SlowRequests {
     try {
       TreeCommand command = TreeCommand.CODEC.decode(bytes);
       return mayEndMany ? command instanceof TreeCommand.Close || command instanceof TreeCommand.Sweep : isMulti(command);
+    } catch (MalformedException _) {
+      return false;
+    }
+  }
+
+  private static boolean isImportStep(byte[] bytes) {
+    try {
+      return TreeCommand.CODEC.decode(bytes) instanceof TreeCommand.ImportStep;
     } catch (MalformedException _) {
       return false;
     }

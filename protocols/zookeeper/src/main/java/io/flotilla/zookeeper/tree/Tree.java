@@ -15,9 +15,10 @@ import java.util.Optional;
 final class Tree {
   Znodes znodes;
   final Sessions sessions;
-  /** Only {@link Imports} changes these two. It needs no undo list. */
+  /** Only {@link Imports} changes these three. It needs no undo list. */
   ImportAttempt attempt = ImportAttempt.NONE;
   Znodes imported = new Znodes();
+  Optional<StagedSubtree> subtree = Optional.empty();
 
   private final List<Runnable> undo = new ArrayList<>();
   private final List<TreeChange> changes = new ArrayList<>();
@@ -61,6 +62,11 @@ final class Tree {
     return quotas;
   }
 
+  /** An import of the whole tree keeps sessions and backups out. */
+  boolean isClosed() {
+    return attempt.isLoading() && subtree.isEmpty();
+  }
+
   Counters counters() {
     return counters;
   }
@@ -94,7 +100,12 @@ final class Tree {
 
   /** The following changes have the next zxid. */
   void beginWrite() {
-    setCounters(new Counters(zxid() + 1, timeMillis(), counters.expiredSessions()));
+    beginWriteAt(0);
+  }
+
+  /** The same, but the zxid jumps to this one if it is lower. */
+  void beginWriteAt(long leastZxid) {
+    setCounters(new Counters(Math.max(zxid() + 1, leastZxid), timeMillis(), counters.expiredSessions()));
   }
 
   /** Ends an import. It announces no changes, because there is no session that could have a watch. */

@@ -76,7 +76,7 @@ public sealed interface TreeCommand {
   /** Ends a session, and deletes its ephemeral znodes. */
   record Close(Attachment attachment) implements TreeCommand {}
 
-  /** Ends the sessions, containers and TTL znodes whose time has come. */
+  /** Ends the sessions, containers and TTL znodes whose time has come, and an abandoned import of a subtree. */
   record Sweep() implements TreeCommand {}
 
   /**
@@ -96,6 +96,17 @@ public sealed interface TreeCommand {
    * @param token random. It tells a copy from another sender's attempt with the same number
    */
   record BeginImport(long attempt, long treeZxid, long token) implements ImportStep {}
+
+  /**
+   * Begins the import of a subtree, while clients go on. The first znode of its pages must be the target, and all others must be
+   * below it. The other fields are those of {@link BeginImport}.
+   *
+   * @param target must not exist, and needs a persistent parent
+   */
+  @Since(BeginSubtreeImport.LEVEL)
+  record BeginSubtreeImport(long attempt, long token, String target, boolean enforcesQuotas) implements ImportStep {
+    public static final int LEVEL = 7;
+  }
 
   /** The znodes that follow the first {@code after} ones. A parent must come before its children. */
   record ImportPage(long attempt, long after, List<SavedZnode> znodes) implements ImportStep {

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The {@link SnapshotParts} of the tree. The last part is {@link End}. */
 final class TreeSnapshot {
@@ -33,6 +34,9 @@ final class TreeSnapshot {
   @Since(TreeCommand.OpenAt.LEVEL)
   record SessionIdFloor(long sessionId) implements Part {}
 
+  @Since(TreeCommand.BeginSubtreeImport.LEVEL)
+  record SubtreePart(StagedSubtree subtree) implements Part {}
+
   record End(Tree.Counters counters, ImportAttempt attempt) implements Part {}
 
   static SnapshotContent contentOf(Tree tree) {
@@ -40,17 +44,18 @@ final class TreeSnapshot {
         .addAll(tree.znodes.view(), (key, znode) -> new ZnodePart(Paths.pathOf(key), znode.toZnode()))
         .addAll(tree.sessions.view(), (_, session) -> new SessionPart(session))
         .addAll(tree.imported.view(), (key, znode) -> new ImportedPart(Paths.pathOf(key), znode.toZnode()));
-    floorOf(tree).forEach(parts::add);
+    optionalPartsOf(tree).forEach(parts::add);
     return parts.endWith(new End(tree.counters(), tree.attempt));
   }
 
-  private static List<Part> floorOf(Tree tree) {
-    return tree.sessionIdFloor() == 0 ? List.of() : List.of(new SessionIdFloor(tree.sessionIdFloor()));
+  private static List<Part> optionalPartsOf(Tree tree) {
+    Stream<Part> floor = tree.sessionIdFloor() == 0 ? Stream.empty() : Stream.of(new SessionIdFloor(tree.sessionIdFloor()));
+    return Stream.concat(floor, tree.subtree.map(SubtreePart::new).stream()).toList();
   }
 
   /** A snapshot has nothing that may differ between replicas, so a check compares all of it. */
   static void offerForCheck(Tree tree, StateParts parts, long maxReplacedBytes) {
-    List<Part> counters = new ArrayList<>(floorOf(tree));
+    List<Part> counters = new ArrayList<>(optionalPartsOf(tree));
     counters.add(new End(tree.counters(), tree.attempt));
     parts.add("counters", PartWriter.contentOf(counters, Part.CODEC::encode));
     parts.add("sessions", PartWriter.contentOf(tree.sessions.view(), session -> Part.CODEC.encode(new SessionPart(session))));
@@ -77,17 +82,20 @@ final class TreeSnapshot {
     Sessions sessions = new Sessions();
     Znodes imported = new Znodes();
     long sessionIdFloor = 0;
+    Optional<StagedSubtree> subtree = Optional.empty();
     while (true) {
       switch (parts.next()) {
         case ZnodePart(var path, var znode) -> znodes.set(path, Optional.of(znode));
         case SessionPart(var session) -> sessions.set(session.id(), Optional.of(session));
         case ImportedPart(var path, var znode) -> imported.set(path, Optional.of(znode));
         case SessionIdFloor(long sessionId) -> sessionIdFloor = sessionId;
+        case SubtreePart(var staged) -> subtree = Optional.of(staged);
         case End(var counters, var attempt) -> {
           parts.verify("ZooKeeper's tree");
           Tree tree = new Tree(znodes, sessions, counters);
           tree.attempt = attempt;
           tree.imported = imported;
+          tree.subtree = subtree;
           tree.raiseSessionIdFloor(sessionIdFloor);
           var _ = tree.commit();
           return tree;

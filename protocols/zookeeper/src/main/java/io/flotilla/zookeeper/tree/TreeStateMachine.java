@@ -190,7 +190,8 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public long sizeBytes() {
-    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes();
+    long importedBytes = tree.imported.sizeBytes() * (tree.subtree.isPresent() ? StagedSubtree.MEMORY_FACTOR : 1);
+    return tree.znodes.sizeBytes() + importedBytes + tree.sessions.sizeBytes();
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import javax.security.auth.callback.Callback;
@@ -102,12 +103,19 @@ class SaslTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"alice, secret, true", "alice, secre, false", "alice, secrets, false", "alice, '', false", "mallory, '', false"})
+  void aDigestNeedsTheWholePasswordOfAKnownUser(String name, String password, boolean isRight) {
+    assertThat(SaslUsers.parse(USERS).hasPassword(name, password)).isEqualTo(isRight);
+  }
+
   @Test
   void anotherMechanismOrANodeWithoutUsersIsNoWrongPassword() {
     byte[] kerberos = {0x60, 1, 2};
 
-    assertThat(new SaslExchange(SaslUsers.parse(USERS)).next(kerberos)).isEqualTo(new SaslStep.Failed("", RefusalCauses.NOT_DIGEST_MD5));
-    assertThat(new SaslExchange(SaslUsers.NONE).next(new byte[0])).isEqualTo(new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF));
+    assertThat(new SaslExchange(SaslUsers.parse(USERS), Optional.empty()).next(kerberos))
+        .isEqualTo(new SaslStep.Failed("", RefusalCauses.KERBEROS_IS_OFF));
+    assertThat(new SaslExchange(SaslUsers.NONE, Optional.empty()).next(new byte[0])).isEqualTo(new SaslStep.Failed("", RefusalCauses.SASL_IS_OFF));
   }
 
   @Test
@@ -125,7 +133,7 @@ class SaslTest {
   }
 
   private static SaslStep exchange(SaslClient client, UnaryOperator<byte[]> network) throws SaslException {
-    SaslExchange server = new SaslExchange(SaslUsers.parse(USERS));
+    SaslExchange server = new SaslExchange(SaslUsers.parse(USERS), Optional.empty());
     SaslStep.Challenge challenge = (SaslStep.Challenge) server.next(new byte[0]);
     return server.next(network.apply(client.evaluateChallenge(challenge.token())));
   }

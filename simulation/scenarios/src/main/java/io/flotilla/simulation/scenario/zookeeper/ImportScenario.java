@@ -80,6 +80,39 @@ final class ImportScenario {
     story.end();
   }
 
+  /**
+   * A subtree is loaded while the leader restarts, and while a client writes and watches. A client takes the target meanwhile, so
+   * the first end is refused.
+   */
+  void subtree() {
+    SimulatedClient client = story.connect(story.follower(0));
+    story.call(client, new Op.Create("/other", Op.Mode.PERSISTENT));
+    ModelTree source = source();
+    List<SavedZnode> znodes = znodesOf(source).stream().filter(znode -> znode.path().startsWith("/a")).toList();
+    story.laws.expectSubtree(source, "/a");
+    run(story.leader(), imports -> imports.beginSubtree(new TreeCommand.BeginSubtreeImport(1, 1, "/a", false)));
+    for (int after = 0; after < znodes.size(); after += PAGE_ZNODES) {
+      int loaded = after;
+      run(story.follower(1), imports -> imports.load(1, loaded, znodes.subList(loaded, loaded + PAGE_ZNODES)));
+      restart(story.leader());
+      client.send(story.set("/other"));
+      story.awaitIdle(client);
+    }
+    story.create(story.connect(story.leader()), Op.Mode.PERSISTENT, "/a");
+    TreeImports imports = new TreeImports(story.tree(story.leader()), ZooKeeperStory.LIMIT);
+    TreeOutcome outcome = world.kernel().await(imports.finish(1, tallyOf(znodes), source.zxid()));
+    world.check(outcome instanceof TreeOutcome.Replied(TreeReply.ImportRefused _), TreeLaws.WHOLE_IMPORTS,
+        "the import into an existing znode ends with %s", outcome);
+
+    story.call(client, new Op.Delete("/a", Wire.ANY_VERSION), new Op.AddWatch("/", true));
+    client.send(story.set("/other"));
+    run(story.follower(0), finishing -> finishing.finish(1, tallyOf(znodes), source.zxid()));
+    story.awaitIdle(client);
+    story.call(client, story.set("/a/x"), new Op.Create("/a/", Op.Mode.SEQUENTIAL));
+    story.repeatAll(TreeCommand.ImportStep.class);
+    story.end();
+  }
+
   private void load(long attempt, ModelTree source, List<TreeCommand> late) {
     List<SavedZnode> znodes = znodesOf(source);
     int crashAt = PAGE_ZNODES * (1 + world.random().nextInt(2));

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.zookeeper;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -128,6 +129,24 @@ final class ModelTree {
     ModelTree next = next(new Moment(0, 0, timeMillis));
     paths.forEach(next::remove);
     return next;
+  }
+
+  /** The next tree, which also has the source's znodes from {@code top} down. It has reached the source's zxid. */
+  ModelTree withSubtree(ModelTree source, String top) {
+    ModelTree next = new ModelTree(Math.max(zxid + 1, source.zxid), new TreeMap<>(znodes), Moment.NONE);
+    next.copy(source, top);
+    next.changeChildren(parentOf(top), 1);
+    source.paths().stream().filter(path -> path.startsWith(top + "/")).sorted(Comparator.comparing(ModelTree::parentOf))
+        .forEach(path -> next.copy(source, path));
+    return next;
+  }
+
+  private void copy(ModelTree source, String path) {
+    znodes.put(path, source.znodes.get(path));
+    changes.add(new Event(zxid, Event.Type.CREATED, path));
+    if (!source.children(path).isEmpty()) {
+      changes.add(new Event(zxid, Event.Type.CHILDREN_CHANGED, path));
+    }
   }
 
   private ModelTree next(Moment ofWrite) {

@@ -29,7 +29,7 @@ record ModelWatch(Kind kind, String path) implements Comparable<ModelWatch> {
       case DATA, ABSENT -> isHere && !isOfChildren;
       case CHILDREN     -> isHere && (isOfChildren || event.type() == Event.Type.DELETED);
       case PERSISTENT   -> isHere;
-      case RECURSIVE    -> (isHere || event.path().startsWith(path + "/")) && !isOfChildren;
+      case RECURSIVE    -> (isHere || path.equals("/") || event.path().startsWith(path + "/")) && !isOfChildren;
     };
   }
 

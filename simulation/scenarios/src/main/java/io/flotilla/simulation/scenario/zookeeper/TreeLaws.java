@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.zookeeper.proto.ReplyHeader;
 
 /**
@@ -53,6 +54,7 @@ final class TreeLaws {
   private final Map<Long, Integer> settled = new HashMap<>();
   private final List<TreeCommand> commands = new ArrayList<>();
   private Optional<ModelTree> imported = Optional.empty();
+  private Optional<UnaryOperator<ModelTree>> subtree = Optional.empty();
   private boolean isImporting;
 
   TreeLaws(World world, boolean hasLocalReads) {
@@ -69,6 +71,11 @@ final class TreeLaws {
   /** The next import that ends must leave this tree. */
   void expectImport(ModelTree tree) {
     imported = Optional.of(tree);
+  }
+
+  /** The next import that ends must add the source's znodes from {@code top} down. */
+  void expectSubtree(ModelTree source, String top) {
+    subtree = Optional.of(tree -> tree.withSubtree(source, top));
   }
 
   // The clients' side
@@ -130,6 +137,11 @@ final class TreeLaws {
     } else if (reply instanceof TreeReply.Attached attached) {
       require(!isImporting, WHOLE_IMPORTS, "a session begins during an import");
       sessions.onAttached(attached.attachment().sessionId());
+    } else if (reply instanceof TreeReply.ImportState && subtree.isPresent()) {
+      if (command instanceof TreeCommand.FinishImport) {
+        history.add(subtree.get().apply(history.latest()));
+        subtree = Optional.empty();
+      }
     } else if (reply instanceof TreeReply.ImportState state) {
       isImporting = state.attempt().isLoading();
       imported.filter(_ -> command instanceof TreeCommand.FinishImport && history.zxid() == 0).ifPresent(history::add);

@@ -58,7 +58,8 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK39", "ThrottledSession", world -> new ThrottledSessions(world).waitAndContinue()),
         new Scenario("ZK40", "SessionThrottledTooLong", world -> new ThrottledSessions(world).waitTooLong()),
         new Scenario("ZK41", "TreeIsRecreated", SessionScenarios::treeIsRecreated),
-        new Scenario("ZK42", "MultiOfManyParts", OrderScenarios::multiOfManyParts));
+        new Scenario("ZK42", "MultiOfManyParts", OrderScenarios::multiOfManyParts),
+        new Scenario("ZK43", "SubtreeImport", world -> new ImportScenario(world).subtree()));
   }
 
   public static Scenario swarm() {
