@@ -1,10 +1,12 @@
 # shellcheck shell=bash
-# Functions for the scripts that run an application of ZooKeeper or etcd on Flotilla. They source common.sh first.
+# Functions for the scripts that run an application on Flotilla. They source common.sh first.
 
 ZOOKEEPER_PORT=$((HTTP_PORT + 10))
 ENSEMBLE=127.0.0.1:$ZOOKEEPER_PORT,127.0.0.1:$((ZOOKEEPER_PORT + 1)),127.0.0.1:$((ZOOKEEPER_PORT + 2))
 # The application's ports begin here.
 APP_PORT=$((HTTP_PORT + 20))
+# Options of "up" that each start needs.
+NODE_OPTIONS=()
 
 # Shows the ends of the application's logs, because the work folder is deleted.
 fail() {
@@ -48,8 +50,12 @@ kill_each_node() { # a command that runs while a node is dead, and gets its id
   await "the group has a leader" group_leader
   first=$(group_leader)
   for id in "$first" $(node_ids "$DATA" | grep -vx "$first"); do
-    kill -9 "$(node_field "$DATA" "$id" pid)"
-    "$1" "$id"
-    flotilla up --detach --data "$DATA" > /dev/null 2> "$WORK/up.log" || fail "$id does not start again"
+    kill_node "$id" "$1"
   done
+}
+
+kill_node() { # its id, a command that runs until it is restarted, and gets that id
+  kill -9 "$(node_field "$DATA" "$1" pid)"
+  "$2" "$1"
+  flotilla up --detach --data "$DATA" "${NODE_OPTIONS[@]}" > /dev/null 2> "$WORK/up.log" || fail "$1 does not start again"
 }

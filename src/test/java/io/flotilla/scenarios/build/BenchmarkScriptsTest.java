@@ -28,9 +28,8 @@ class BenchmarkScriptsTest {
 
   @BeforeEach
   void copyHelpers() throws IOException {
-    Path helpers = BENCHMARKS.resolve("lib");
-    Files.createDirectories(root.resolve(helpers));
-    for (Path helper : Modules.filesBelow(helpers, ".sh")) {
+    for (Path helper : Modules.filesBelow(BENCHMARKS.resolve("lib"), ".sh")) {
+      Files.createDirectories(root.resolve(helper).getParent());
       Files.copy(helper, root.resolve(helper));
     }
   }
