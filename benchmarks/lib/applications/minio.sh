@@ -41,6 +41,11 @@ move_bucket() {
   quietly run_mc pipe old/shop/late <<< late
   await "mc mirror --watch copies a new object" run_mc stat new/shop/late
   stop_server "$LAST_PID" TERM
+  quietly run_mc pipe old/shop/late <<< changed
+  quietly run_mc rm old/shop/docs/large
+  quietly run_mc mirror --preserve --overwrite --remove old/shop new/shop
+  [ "$(run_mc cat new/shop/late)" = changed ] || fail "the last run does not copy a change"
+  ! run_mc stat new/shop/docs/large > "$WORK/removed.log" 2>&1 || fail "the last run does not remove an object"
 }
 
 write_minio() { run_mc pipe "new/shop/items/$1" <<< "$1"; }

@@ -33,6 +33,8 @@
   </appender>
 
   <logger name="org.apache.pekko" level="${pekko.log.level:-WARN}"/>
+  <!-- It would print its settings during "zk export". -->
+  <logger name="org.apache.zookeeper.server.persistence.SnapStream" level="WARN"/>
   <root level="${flotilla.log.level:-INFO}">
     <appender-ref ref="${flotilla.log.to:-stderr}"/>
   </root>
