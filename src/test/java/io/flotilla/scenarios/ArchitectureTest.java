@@ -2,6 +2,7 @@ package io.flotilla.scenarios;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -9,6 +10,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWhere;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -21,8 +23,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.cluster.Background;
+import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.PartRefusal;
+import io.flotilla.cluster.node.Quarantines;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.raft.machine.StateMachine;
@@ -95,6 +100,15 @@ class ArchitectureTest {
           "io.flotilla.kv.salvage", "io.flotilla.testkit")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch|Quota"
           + "|Application|RegistryState|JobsState|BackupNotes|PartialBackup|LastChecks)Machine");
+
+  @ArchTest
+  static final ArchRule NODE_HEALTH_ONLY_JUDGES_HEALTH = methods().that().areDeclaredIn(NodeHealth.class).and().areNotPrivate()
+      .should().notBeStatic().andShould().haveRawReturnType(resideInAnyPackage("java..").or(equivalentTo(void.class)))
+      .because("a facility of the node is a method of NodeContext, with @InternalApi if it is not promised");
+
+  @ArchTest
+  static final ArchRule NODE_HEALTH_CHANGES_NO_REPLICA = noClasses().that().belongToAnyOf(NodeHealth.class)
+      .should().dependOnClassesThat().belongToAnyOf(GroupManager.class, GroupClient.class, Quarantines.class);
 
   @ArchTest
   static final ArchRule THE_ORDER_OF_BACKUPS_NAMES_NO_SERVICE = classes().that().resideInAPackage("io.flotilla.backup.order")

@@ -4,7 +4,6 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.SessionMachine;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.quota.MeteredStore;
@@ -64,7 +63,7 @@ public final class FileService implements Service {
   /** A node without the file store must have these too, because it may get a replica of the namespace. */
   static Map<String, MachineFactory> kindsOn(NodeContext context) {
     return Map.of(NamespaceClient.KIND, (groupId, _) ->
-        new SessionMachine(NamespaceClient.KIND, new NamespaceMachine(), () -> NodeHealth.checksOf(context).suspect(groupId)));
+        new SessionMachine(NamespaceClient.KIND, new NamespaceMachine(), () -> context.checks().suspect(groupId)));
   }
 
   /** Nothing reads, writes or deletes a chunk until the node knows that its folder belongs to the namespace. */

@@ -7,7 +7,6 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
@@ -130,8 +129,8 @@ final class FileFrontend implements ServiceFrontend {
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
   private S3Port openS3Port(FileService files, S3Access keys, S3Events events, NodeContext node) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, new FileHealth(NodeHealth.of(node), files, keys), events,
-          NodeHealth.requestsOf(node), node.admission()::isOpen, node::folderLevel);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, new FileHealth(node, files, keys), events,
+          node.requests(), node.admission()::isOpen, node::folderLevel);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

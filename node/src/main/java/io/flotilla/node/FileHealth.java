@@ -2,7 +2,7 @@ package io.flotilla.node;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.health.NodeCondition;
-import io.flotilla.cluster.node.NodeHealth;
+import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.FileService;
 import io.flotilla.files.node.Roster;
@@ -14,10 +14,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** Judges a node for the probes of its S3 port. */
-record FileHealth(NodeHealth node, FileService files, Service keys) implements S3Health {
+record FileHealth(NodeContext node, FileService files, Service keys) implements S3Health {
   @Override
   public Optional<String> whyNotAlive() {
-    return node.whyNotAlive();
+    return node.health().whyNotAlive();
   }
 
   @Override
@@ -30,7 +30,7 @@ record FileHealth(NodeHealth node, FileService files, Service keys) implements S
   public CompletionStage<Optional<String>> whyNotWritable() {
     Roster roster = files.admin().roster().orElseThrow();
     Stream<Roster.Site> withRoom = roster.sites().values().stream().filter(site -> site.isCandidate() && !site.announcement().isFull());
-    return Asks.gather(withRoom.map(site -> node.conditionsIfReachable(site.node()))).thenApply(answers -> {
+    return Asks.gather(withRoom.map(site -> node.health().conditionsIfReachable(site.node()))).thenApply(answers -> {
       long usable = answers.stream().filter(answer -> answer.ifAnswered().filter(FileHealth::allowWrites).isPresent()).count();
       return usable >= roster.minChainSize() ? Optional.empty()
           : Optional.of("a write needs %d nodes with room and a working disk, but there are %d".formatted(roster.minChainSize(), usable));

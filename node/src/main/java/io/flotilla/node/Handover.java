@@ -8,7 +8,6 @@ import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftPeer;
@@ -37,7 +36,7 @@ final class Handover {
   static CompletionStage<Done> run(NodeContext node, ClusterAdmin admin) {
     Set<String> nodes = node.directory().latest().addresses().keySet();
     return admin.groups()
-        .thenCombine(Asks.gatherById(nodes, id -> NodeHealth.of(node).conditionsOf(id, ClusterHealth.QUICK)), (groups, conditions) ->
+        .thenCombine(Asks.gatherById(nodes, id -> node.health().conditionsOf(id, ClusterHealth.QUICK)), (groups, conditions) ->
             groups.stream().flatMap(group -> successor(group, node.self().id(), conditions).stream()
                 .map(next -> transfer(node.system(), node.localReplica(group.id()), next))))
         .thenCompose(Asks::gather)

@@ -3,7 +3,6 @@ package io.flotilla.node;
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.node.FileSettings;
@@ -112,7 +111,7 @@ final class JobFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvClient client = new ThrottledStore(KvClients.patient(node.groups(), node.directory(), kv, STORE_LIMIT, node.time(), node.newRandom()),
-        NodeHealth.throttlesOf(node).of(ClientPort.REST), NodeHealth.quotasOf(node), STORE_LIMIT, node.system().executionContext());
+        node.throttles().of(ClientPort.REST), node.quotas(), STORE_LIMIT, node.system().executionContext());
     JobObjects objects = new NodeObjects(node.self().id(), files.get());
     Optional<RecordStore> store = Optional.of(new RecordStore(client, objects));
     long memoryBytes = memoryBytes();
@@ -143,7 +142,7 @@ final class JobFrontend implements ServiceFrontend {
   }
 
   private int slots(NodeContext node, long memoryBytes) {
-    if (NodeHealth.watchdogOf(node).disk().health() == Health.STALLED) {
+    if (node.watchdog().disk().health() == Health.STALLED) {
       return 0; // Each task would hang until its timeout.
     }
     return capacity(node, memoryBytes).slots();

@@ -18,7 +18,6 @@ import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.metering.QuotaService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.cluster.top.TopSurvey;
 import io.flotilla.http.BuildInfo;
@@ -109,7 +108,7 @@ final class NodeWiring {
     watchDelays(node);
     links.ifPresent(on -> announce(on, node));
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime,
-        NodeHealth.throttlesOf(node).of(ClientPort.REST), NodeHealth.quotasOf(node));
+        node.throttles().of(ClientPort.REST), node.quotas());
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
     AccessFrontend access = AccessFrontend.start(node, http, settings.folder());
@@ -125,20 +124,20 @@ final class NodeWiring {
     core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
-    SpaceReclaimer.of(node).orElseThrow().start();
+    node.reclaimer().orElseThrow().start();
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
-    operations = new OperationsRoutes(running.admin(), NodeHealth.of(node)::whyNotAlive, core::whyNotReady, node.admission(),
+    operations = new OperationsRoutes(running.admin(), node.health()::whyNotAlive, core::whyNotReady, node.admission(),
         metrics, gauges);
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
-    SlowRequestMetrics.bindTo(metrics, NodeHealth.requestsOf(node));
-    AdmissionMetrics.bindTo(metrics, NodeHealth.throttlesOf(node));
+    SlowRequestMetrics.bindTo(metrics, node.requests());
+    AdmissionMetrics.bindTo(metrics, node.throttles());
     WriteMetrics.bindTo(metrics, core.routerRun());
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
     Certificates.watch(system, settings, metrics);
     onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships", () -> {
-      NodeHealth.of(node).stopNotice().begin();
+      node.stopNotice().begin();
       return Handover.run(node, running.admin());
     });
     links.ifPresent(on -> onStop(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-links", on::close));
@@ -148,11 +147,11 @@ final class NodeWiring {
   private void watchDelays(NodeContext node) {
     Timer lag = Timer.builder("flotilla.loop.lag")
         .description("Samples of the time for which an actor has waited for its event loop").register(metrics);
-    RequestMonitor requests = NodeHealth.requestsOf(node);
+    RequestMonitor requests = node.requests();
     LoopWatch.start(system, nanos -> {
       lag.record(nanos, TimeUnit.NANOSECONDS);
       requests.onLoopLag(nanos);
-      requests.onDiskDelay(NodeHealth.watchdogOf(node).diskWaitNanos()); // A hung disk reports no sync.
+      requests.onDiskDelay(node.watchdog().diskWaitNanos()); // A hung disk reports no sync.
     });
     RocksPersistence.get(system).reportSyncsTo(requests::onDiskDelay);
   }
@@ -163,7 +162,7 @@ final class NodeWiring {
   }
 
   private void reportHealth(NodeContext node) {
-    HealthMetrics health = new HealthMetrics(metrics, NodeHealth.of(node));
+    HealthMetrics health = new HealthMetrics(metrics, node.health());
     core.onRoleChange((_, change) -> health.onRoleChange(change.reason()));
     SlowSyncs slow = new SlowSyncs();
     RocksPersistence.get(system).reportSyncsTo(nanos -> {
@@ -205,7 +204,7 @@ final class NodeWiring {
 
   private Samples startSamples(NodeContext node) {
     node.spawnBlocking(Samples.keep(node.self().id(), http.load()::sample), Samples.NAME);
-    Samples all = new Samples(NodeHealth.questionsOf(node));
+    Samples all = new Samples(node.questions());
     all.startCopying(node.self().id());
     return all;
   }
@@ -229,7 +228,7 @@ final class NodeWiring {
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
     return HttpServer.start(system, EventLoops.of(system), new HttpServer.Setup(http, routes, credentials, core::identity,
-        core.context().admission(), metrics, NodeHealth.requestsOf(core.context())));
+        core.context().admission(), metrics, core.context().requests()));
   }
 
   List<Route> routes() {
@@ -237,8 +236,8 @@ final class NodeWiring {
   }
 
   private List<Route> allRoutes(Samples samples) {
-    SpaceReclaimer reclaimer = SpaceReclaimer.of(core.context()).orElseThrow();
-    StopPermit permit = new StopPermit(core.context().self().id(), running.admin(), NodeHealth.of(core.context()).stopNotice());
+    SpaceReclaimer reclaimer = core.context().reclaimer().orElseThrow();
+    StopPermit permit = new StopPermit(core.context().self().id(), running.admin(), core.context().stopNotice());
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),

@@ -23,8 +23,6 @@ import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
-import io.flotilla.persistence.rocksdb.FolderFormats;
-import io.flotilla.persistence.rocksdb.QuarantineStore;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.RaftAlgorithm;
@@ -79,7 +77,7 @@ final class ProcessPlatform implements Platform {
     this.level = level;
     this.host = host;
     this.persistence = RocksPersistence.get(system);
-    FolderFormats.follow(persistence, level);
+    persistence.follow(level::level);
     this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
     this.time = new ClientTime(system, RaftClock.system());
     this.probe = new SyncProbe(dataFolder);
@@ -136,12 +134,12 @@ final class ProcessPlatform implements Platform {
 
   @Override
   public DurableRecord quarantineRecord() {
-    return QuarantineStore.of(persistence).marks();
+    return persistence.quarantine().marks();
   }
 
   @Override
   public String copyReplicas() {
-    return QuarantineStore.of(persistence).copy(Instant.now()).toString();
+    return persistence.quarantine().copy(Instant.now()).toString();
   }
 
   @Override

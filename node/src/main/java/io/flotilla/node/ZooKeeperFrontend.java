@@ -2,7 +2,6 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
@@ -121,7 +120,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     ServerStates states = new ServerStates(node, gateway, latencies);
     var server = new FourLetterWords.Server(node.self().id(), BuildInfo.version(), BuildInfo.time());
     ZooKeeperPort port = new ZooKeeperPort(settings.port(), EventLoops.of(node.system()), gateway,
-        new FourLetterWords(settings.port(), settings.gateway(), server, states::ask, () -> NodeHealth.of(node).whyNotAlive().isEmpty()),
+        new FourLetterWords(settings.port(), settings.gateway(), server, states::ask, () -> node.health().whyNotAlive().isEmpty()),
         node.admission()::isOpen);
     GaugeRefresh portGauges = metrics.show(port, gateway);
     return new Started(List.of(service, port), routes,

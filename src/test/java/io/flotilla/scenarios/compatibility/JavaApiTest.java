@@ -2,6 +2,8 @@ package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.duty.Duties;
+import io.flotilla.cluster.node.NodeContext;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -42,6 +44,14 @@ class JavaApiTest {
     Path file = Files.writeString(folder.resolve("api.txt"), "1 type kv.Old class\n" + Levels.OPEN + " type kv.Listed class\n");
     List<Offer> today = Stream.of("type kv.Old class", "type kv.Listed class", "type kv.Old$Named enum", "name kv.Name").map(Offer::of).toList();
     assertThat(undocumentedTypes(today, new Ledger(file), "Use `Old.Named`.")).containsExactly("type kv.Listed class", "name kv.Name");
+  }
+
+  @Test
+  void anInternalMethodPromisesNeitherItselfNorItsTypes() {
+    Signatures node = new Signatures(NodeContext.class);
+
+    assertThat(node.offers()).map(Offer::subject).anyMatch(line -> line.endsWith(" self()")).noneMatch(line -> line.endsWith(" duties()"));
+    assertThat(node.mentioned()).doesNotContain(Duties.class.getName());
   }
 
   private static List<String> undocumentedTypes(List<Offer> today, Ledger ledger, String manual) {

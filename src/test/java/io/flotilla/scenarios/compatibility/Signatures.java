@@ -2,6 +2,7 @@ package io.flotilla.scenarios.compatibility;
 
 import static java.util.stream.Collectors.joining;
 
+import io.flotilla.codec.InternalApi;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -111,7 +112,7 @@ final class Signatures {
       }
     }
     Stream.concat(Arrays.stream(type.getMethods()), Arrays.stream(type.getDeclaredMethods())).distinct()
-        .filter(method -> isVisible(method) && !isImplied(method)).forEach(this::addMethod);
+        .filter(method -> isVisible(method) && !isImplied(method) && !isInternal(method)).forEach(this::addMethod);
   }
 
   private void addMethod(Method method) {
@@ -141,6 +142,11 @@ final class Signatures {
         && Arrays.stream(type.getRecordComponents()).anyMatch(part -> part.getAccessor().equals(method));
     boolean isOfEveryEnum = type.isEnum() && Set.of("values", "valueOf").contains(method.getName());
     return isAccessor || isOfEveryEnum || OF_EVERY_OBJECT.contains(method.getName());
+  }
+
+  /** An abstract method cannot be internal, because programs must implement it. */
+  private static boolean isInternal(Method method) {
+    return method.isAnnotationPresent(InternalApi.class) && !Modifier.isAbstract(method.getModifiers());
   }
 
   private static boolean isVisible(Member member) {

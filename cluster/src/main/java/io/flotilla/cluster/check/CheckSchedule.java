@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.duty.Rounds;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
@@ -30,7 +29,7 @@ final class CheckSchedule {
   }
 
   void start() {
-    node.spawn(NodeHealth.dutiesOf(node).whileLeading(Registry.META, Rounds.over("The schedule of checks",
+    node.spawn(node.duties().whileLeading(Registry.META, Rounds.over("The schedule of checks",
         atMostInterval(LONGEST_PAUSE), this::dueGroups, new ConsistencyChecks(node)::run)), "check-schedule");
   }
 

@@ -2,7 +2,6 @@ package io.flotilla.cluster.check;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
@@ -21,7 +20,7 @@ public final class CheckService implements Service {
       throw new IllegalArgumentException("%s = %s ms: must be 0, or at least 1 s".formatted(INTERVAL, interval.toMillis()));
     }
     node.spawn(new HashExchange(node).serve(version), CheckProtocol.NAME);
-    NodeHealth.checksOf(node).onSuspicion(new Suspicions(node)::onSuspicion);
+    node.checks().onSuspicion(new Suspicions(node)::onSuspicion);
     if (interval.isPositive()) {
       new CheckSchedule(node, interval).start();
     }

@@ -8,7 +8,7 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
+import io.flotilla.cluster.node.Quarantines;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
@@ -103,7 +103,7 @@ record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
 
   private CompletionStage<String> quarantine(CheckVerdict verdict) {
     return Asks.gather(verdict.minority().stream().map(member ->
-        NodeHealth.of(node).quarantine(group.id(), group.peer(member), "a check has found that " + verdict.text())
+        new Quarantines(node.questions()).request(group.id(), group.peer(member), "a check has found that " + verdict.text())
             .thenApply(isDone -> isDone ? "its replica on %s is quarantined".formatted(member)
                 : member + " has not confirmed the quarantine, so check again")))
         .thenApply(notes -> String.join("; ", notes));

@@ -7,7 +7,6 @@ import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.check.CheckProtocol.GetHash;
 import io.flotilla.cluster.check.CheckProtocol.HashReport;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftPeer;
@@ -30,7 +29,7 @@ record HashExchange(NodeContext node) {
       Background.watch("The report of a hash", statusOf(question.groupId()).thenAccept(status -> {
         Optional<Long> lastApplied = status.filter(own -> own.isRunning() && own.self().equals(question.replica()))
             .map(ReplicaStatus::lastApplied);
-        StateHash hash = NodeHealth.checksOf(node).hashOf(question.groupId(), question.replica());
+        StateHash hash = node.checks().hashOf(question.groupId(), question.replica());
         question.replyTo().tell(new HashReport(version, lastApplied, hash));
       }));
       return Behaviors.same();
@@ -48,7 +47,7 @@ record HashExchange(NodeContext node) {
   }
 
   private CompletionStage<Optional<HashReport>> ask(GroupEntry group, String member) {
-    return NodeHealth.questionsOf(node).<HashReport>ask(member, HASHES, replyTo -> new GetHash(group.id(), group.peer(member), replyTo))
+    return node.questions().<HashReport>ask(member, HASHES, replyTo -> new GetHash(group.id(), group.peer(member), replyTo))
         .thenApply(NodeAnswer::ifAnswered);
   }
 }

@@ -4,7 +4,6 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Role;
@@ -83,7 +82,7 @@ public final class Chronicler {
   private void look() {
     ClusterView view = node.directory().latest();
     log.onView(view, reachability);
-    log.onConditions(NodeHealth.of(node).conditions());
+    log.onConditions(node.health().conditions());
     view.members().forEach((group, nodes) -> {
       if (nodes.contains(node.self().id())) {
         node.localReplica(group).tell(new RaftPeer.GetStatus(reports));

@@ -2,7 +2,6 @@ package io.flotilla.cluster.history;
 
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
   /** Another node may answer at an address, if nodes have just moved. */
   public static CompletionStage<History> gather(NodeContext node) {
     boolean asksAll = node.folderLevel() >= CHRONICLER.level();
-    return NodeHealth.questionsOf(node).<Chronicler.OfNode>askAll(CHRONICLER, Chronicler.GetEvents::new).thenApply(answers ->
+    return node.questions().<Chronicler.OfNode>askAll(CHRONICLER, Chronicler.GetEvents::new).thenApply(answers ->
         of(answers.keySet().stream().flatMap(id -> answers.get(id).ifAnswered().filter(own -> own.id().equals(id)).stream()).toList(), asksAll));
   }
 

@@ -6,7 +6,6 @@ import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
@@ -81,7 +80,7 @@ public final class MachineService implements Service {
 
   private StateMachine newReplica(String groupId, long generation, int codeVersion, Supplier<? extends StateMachine> machine) {
     AtomicInteger version = new AtomicInteger(FIRST_VERSION);
-    MachineHost host = new MachineHost(codeVersion, () -> NodeHealth.checksOf(node).suspect(groupId),
+    MachineHost host = new MachineHost(codeVersion, () -> node.checks().suspect(groupId),
         next -> version.accumulateAndGet(next, Math::max));
     raiser.onStarted(new VersionRaiser.Started(groupId, generation, version));
     return new CopiedMachine(() -> new SessionMachine(GroupKinds.of(groupId), generation, machine.get(), host));
@@ -135,7 +134,7 @@ public final class MachineService implements Service {
   /** Removes the group of a machine with its data. See {@link GroupDeletion}. */
   public CompletionStage<AdminReply> deleteGroup(String name) {
     RegistryChanges changes = new RegistryChanges(node.groups(), node.clock());
-    return new GroupDeletion(NodeHealth.questionsOf(node), new LevelClient(node.groups()), changes)
+    return new GroupDeletion(node.questions(), new LevelClient(node.groups()), changes)
         .delete(GroupKinds.firstGroupOf(checked(name)));
   }
 

@@ -7,7 +7,6 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.PeerId;
@@ -74,7 +73,7 @@ public final class VersionRaiser {
       return Behaviors.same();
     }), NAME);
     codeVersions.keySet().stream().sorted().map(GroupKinds::firstGroupOf)
-        .forEach(groupId -> node.spawn(NodeHealth.dutiesOf(node).whileLeading(groupId, raising(groupId)), NAME + "-" + groupId));
+        .forEach(groupId -> node.spawn(node.duties().whileLeading(groupId, raising(groupId)), NAME + "-" + groupId));
   }
 
   void onStarted(Started replica) {
@@ -104,7 +103,7 @@ public final class VersionRaiser {
     if (!isBelowCode(replica) || node.folderLevel() < MachineHeader.LEVEL) {
       return completedFuture(null);
     }
-    return NodeHealth.questionsOf(node).statusOf(node.self().id(), replica.groupId(), LIMIT).thenCompose(status -> status
+    return node.questions().statusOf(node.self().id(), replica.groupId(), LIMIT).thenCompose(status -> status
         .filter(ReplicaStatus::isLeader).map(leader -> maybeRaise(replica, nodesWithData(leader))).orElse(completedFuture(null)));
   }
 
@@ -132,7 +131,7 @@ public final class VersionRaiser {
 
   /** A silent node may return with any code. */
   private CompletionStage<Integer> ask(String member, String machine) {
-    return NodeHealth.questionsOf(node).<CodeVersion>ask(member, RAISER, replyTo -> new GetCodeVersion(machine, replyTo))
+    return node.questions().<CodeVersion>ask(member, RAISER, replyTo -> new GetCodeVersion(machine, replyTo))
         .thenApply(answer -> answer.ifAnswered().map(CodeVersion::version).orElse(UNKNOWN));
   }
 

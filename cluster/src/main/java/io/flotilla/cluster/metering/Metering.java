@@ -4,7 +4,6 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.quota.QuotaReport;
@@ -63,8 +62,8 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
     context.setLoggerName(Metering.class);
     this.timers = timers;
     this.node = node;
-    this.guard = NodeHealth.quotasOf(node);
-    this.stores = NodeHealth.meteredStoresOf(node);
+    this.guard = node.quotas();
+    this.stores = node.meteredStores();
     this.stepBytes = stepBytes;
     beginRound();
   }

@@ -2,7 +2,6 @@ package io.flotilla.cluster.metering;
 
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaReport;
@@ -35,10 +34,10 @@ public final class QuotaService implements Service {
     this.node = node;
     client = new QuotaClient(node.groups());
     node.spawn(Behaviors.<QuotaReport>receiveMessage(report -> {
-      NodeHealth.quotasOf(node).onReport(report);
+      node.quotas().onReport(report);
       return Behaviors.same();
     }), REPORTS);
-    metering = node.spawn(NodeHealth.dutiesOf(node).whileLeading(Registry.META, Metering.create(node, stepBytes)), METERING);
+    metering = node.spawn(node.duties().whileLeading(Registry.META, Metering.create(node, stepBytes)), METERING);
   }
 
   public QuotaClient client() {
@@ -47,7 +46,7 @@ public final class QuotaService implements Service {
 
   /** Why the scope can get no quota, such as a bucket that does not exist. */
   public CompletionStage<Optional<MeteredStore.Obstacle>> obstacleTo(QuotaScope scope) {
-    return NodeHealth.meteredStoresOf(node).stream().filter(store -> store.kind() == scope.kind()).findFirst().orElseThrow()
+    return node.meteredStores().stream().filter(store -> store.kind() == scope.kind()).findFirst().orElseThrow()
         .obstacleTo(scope.name(), node.directory().latest());
   }
 

@@ -4,16 +4,19 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.duty.Duties;
+import io.flotilla.cluster.health.StopNotice;
 import io.flotilla.cluster.host.QuarantineMarks;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.throttle.Throttles;
+import io.flotilla.codec.InternalApi;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
@@ -44,6 +47,9 @@ public final class NodeContext {
   private final GroupClient groups;
   private final FolderLevel folder;
   private final ServiceList services;
+  private final Watchdog watchdog;
+  private final QuarantineMarks marks;
+  private final StopNotice stopNotice;
   private final NodeHealth health;
   private final ClientAdmission admission = new ClientAdmission();
   private final ReplicaChecks checks = new ReplicaChecks();
@@ -62,7 +68,10 @@ public final class NodeContext {
     this.groups = groups;
     this.folder = folder;
     this.services = services;
-    this.health = new NodeHealth(this, watchdog, budget, new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas), platform.time().clock());
+    this.watchdog = watchdog;
+    this.marks = new QuarantineMarks(platform.quarantineRecord(), platform::copyReplicas);
+    this.stopNotice = new StopNotice(clock());
+    this.health = new NodeHealth(this, watchdog, budget, marks, stopNotice);
     this.reclaimer = platform.diskSpace().map(disk -> new SpaceReclaimer(this, disk));
     this.requests = new RequestMonitor(RequestMonitor.thresholdOf(system().settings().config()), clock()::nanos);
     this.throttles = new Throttles(system().settings().config(), clock(), time()::after);
@@ -102,19 +111,24 @@ public final class NodeContext {
     return admission;
   }
 
-  Throttles throttles() {
+  @InternalApi
+  public Throttles throttles() {
     return throttles;
   }
 
-  QuotaGuard quotas() {
+  @InternalApi
+  public QuotaGuard quotas() {
     return quotas;
   }
 
-  List<MeteredStore> meteredStores() {
+  @InternalApi
+  public List<MeteredStore> meteredStores() {
     return services.meteredStores();
   }
 
-  RequestMonitor requests() {
+  /** The ports report their requests here. */
+  @InternalApi
+  public RequestMonitor requests() {
     return requests;
   }
 
@@ -157,20 +171,45 @@ public final class NodeContext {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
   }
 
-  Duties duties() {
+  @InternalApi
+  public Duties duties() {
     return duties;
   }
 
-  ReplicaChecks checks() {
+  @InternalApi
+  public ReplicaChecks checks() {
     return checks;
   }
 
-  NodeHealth health() {
+  @InternalApi
+  public NodeHealth health() {
     return health;
   }
 
-  Optional<SpaceReclaimer> reclaimer() {
+  /** Empty in the simulation. */
+  @InternalApi
+  public Optional<SpaceReclaimer> reclaimer() {
     return reclaimer;
+  }
+
+  /** A service adds its own disk to it. */
+  @InternalApi
+  public Watchdog watchdog() {
+    return watchdog;
+  }
+
+  @InternalApi
+  public StopNotice stopNotice() {
+    return stopNotice;
+  }
+
+  @InternalApi
+  public NodeQuestions questions() {
+    return new NodeQuestions(system(), self, directory, actors, this::folderLevel);
+  }
+
+  QuarantineMarks marks() {
+    return marks;
   }
 
   public PlannerClient planner() {

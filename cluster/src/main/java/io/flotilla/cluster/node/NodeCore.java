@@ -179,7 +179,7 @@ public final class NodeCore {
     startPlanning(onPlan);
     add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
-    ClusterAdmin admin = RegistryAdmin.of(NodeHealth.questionsOf(node), node.groups(),
+    ClusterAdmin admin = RegistryAdmin.of(node.questions(), node.groups(),
         manager, reachability, node.clock(), services::lastFailureOf, node.health(), services.meterOfFiles().orElse(ChunkMeter.NO_CHUNKS));
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
@@ -219,7 +219,7 @@ public final class NodeCore {
 
   private ActorRef<GroupManager.Command> startManager(GroupManager.Settings own) {
     return platform.spawn(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
-        node.health().marks(), gate, new Replicas(), platform.host()), GroupManager.NAME, SlowDispatcher.SELECTOR);
+        node.marks(), gate, new Replicas(), platform.host()), GroupManager.NAME, SlowDispatcher.SELECTOR);
   }
 
   private final class Replicas implements ReplicaFactory, Quarantine {
@@ -238,12 +238,12 @@ public final class NodeCore {
 
     @Override
     public boolean holds(String groupId, PeerId replica) {
-      return node.health().marks().holds(groupId, replica);
+      return node.marks().holds(groupId, replica);
     }
 
     @Override
     public void request(String groupId, PeerId replica, String reason) {
-      Background.watch("The quarantine of a replica", node.health().quarantine(groupId, replica, reason));
+      Background.watch("The quarantine of a replica", new Quarantines(node.questions()).request(groupId, replica, reason));
     }
   }
 
@@ -265,7 +265,7 @@ public final class NodeCore {
   }
 
   private UpgradeAdmin startUpgrader(boolean foundsWithWitness) {
-    Upgrades upgrades = new Upgrades(NodeHealth.questionsOf(node), node.groups());
+    Upgrades upgrades = new Upgrades(node.questions(), node.groups());
     node.spawnBlocking(Upgrader.create(new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(),
         upgrades, foundsWithWitness)), Upgrader.NAME);
     return upgrades;

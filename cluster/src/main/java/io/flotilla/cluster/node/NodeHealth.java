@@ -5,30 +5,19 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.Reachability;
-import io.flotilla.cluster.duty.Duties;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.HealthProtocol.Conditions;
 import io.flotilla.cluster.health.HealthProtocol.GetConditions;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.health.StopNotice;
-import io.flotilla.cluster.host.GroupManager;
-import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
-import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
 import io.flotilla.cluster.host.QuarantineMarks;
-import io.flotilla.cluster.quota.MeteredStore;
-import io.flotilla.cluster.quota.QuotaGuard;
-import io.flotilla.cluster.throttle.Throttles;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Health;
-import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RoleReason;
 import io.flotilla.raft.actor.NodeBudget;
-import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.Watchdog;
 import io.flotilla.raft.actor.WatchedPart;
-import io.flotilla.traffic.RequestMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +29,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The one judgement of a node's health. It reads only memory, so it also answers while the disk hangs. Thread-safe. */
 public final class NodeHealth implements ClusterHealth {
-  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, HealthProtocol.LEVEL, Duration.ofSeconds(5));
-
   private final NodeContext node;
   private final Watchdog watchdog;
   private final NodeBudget budget;
@@ -50,50 +37,12 @@ public final class NodeHealth implements ClusterHealth {
   private volatile Reachability others = _ -> false;
   private volatile Optional<Long> steppedAsideNanos = Optional.empty();
 
-  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget, QuarantineMarks marks, RaftClock clock) {
+  NodeHealth(NodeContext node, Watchdog watchdog, NodeBudget budget, QuarantineMarks marks, StopNotice stopNotice) {
     this.node = node;
     this.watchdog = watchdog;
     this.budget = budget;
     this.marks = marks;
-    this.stopNotice = new StopNotice(clock);
-  }
-
-  public static NodeHealth of(NodeContext node) {
-    return node.health();
-  }
-
-  /** A service adds its own disk to the watchdog. */
-  public static Watchdog watchdogOf(NodeContext node) {
-    return node.health().watchdog;
-  }
-
-  /** The ports report their requests here. */
-  public static RequestMonitor requestsOf(NodeContext node) {
-    return node.requests();
-  }
-
-  public static Throttles throttlesOf(NodeContext node) {
-    return node.throttles();
-  }
-
-  public static NodeQuestions questionsOf(NodeContext node) {
-    return new NodeQuestions(node.system(), node.self(), node.directory(), node.actors(), node::folderLevel);
-  }
-
-  public static QuotaGuard quotasOf(NodeContext node) {
-    return node.quotas();
-  }
-
-  public static List<MeteredStore> meteredStoresOf(NodeContext node) {
-    return node.meteredStores();
-  }
-
-  public static Duties dutiesOf(NodeContext node) {
-    return node.duties();
-  }
-
-  public static ReplicaChecks checksOf(NodeContext node) {
-    return node.checks();
+    this.stopNotice = stopNotice;
   }
 
   /** From now on, the node answers other nodes. */
@@ -125,10 +74,6 @@ public final class NodeHealth implements ClusterHealth {
     return List.copyOf(found);
   }
 
-  public StopNotice stopNotice() {
-    return stopNotice;
-  }
-
   /** Why the node should be restarted. All probes of liveness fail with it. */
   public Optional<String> whyNotAlive() {
     return watchdog.hungMachine().map(machine -> machine.name() + " hangs; restart the node");
@@ -148,29 +93,13 @@ public final class NodeHealth implements ClusterHealth {
       return completedFuture(new NodeAnswer.Answered<>(conditions()));
     }
     NodeQuestions.Target health = new NodeQuestions.Target(HealthProtocol.NAME, HealthProtocol.LEVEL, limit);
-    return questionsOf(node).<Conditions>ask(nodeId, health, GetConditions::new).thenApply(answer -> answer.map(Conditions::conditions));
+    return node.questions().<Conditions>ask(nodeId, health, GetConditions::new).thenApply(answer -> answer.map(Conditions::conditions));
   }
 
   /** The same, but a node that the failure detector cannot reach is silent at once. */
   public CompletionStage<NodeAnswer<List<NodeCondition>>> conditionsIfReachable(String nodeId) {
     boolean isReachable = nodeId.equals(node.self().id()) || node.directory().latest().addressOf(nodeId).filter(others::isReachable).isPresent();
     return isReachable ? conditionsOf(nodeId, QUICK) : completedFuture(new NodeAnswer.Silent<>());
-  }
-
-  /**
-   * Stops a replica of any node permanently, and keeps its data. It can be repeated.
-   *
-   * @param reason a clause about the replica, such as "it has lost entries"
-   * @return true once the replica is durably marked and has stopped. False if its node does not have it, does not answer
-   *     in time, or cannot be asked at the cluster's level
-   */
-  public CompletionStage<Boolean> quarantine(String groupId, PeerId replica, String reason) {
-    return questionsOf(node).<QuarantineOutcome>ask(replica.node(), MANAGER, replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo))
-        .thenApply(answer -> answer.ifAnswered().map(QuarantineOutcome::isQuarantined).orElse(false));
-  }
-
-  QuarantineMarks marks() {
-    return marks;
   }
 
   /** Under load, a leader steps aside before the watchdog finds its disk stalled. */

@@ -58,11 +58,6 @@ public final class SpaceReclaimer {
     this.journalBackoff = new ReclaimBackoff(node.time().clock());
   }
 
-  /** The node's own. Empty in the simulation. */
-  public static Optional<SpaceReclaimer> of(NodeContext node) {
-    return node.reclaimer();
-  }
-
   /** From now on, reclaims space whenever the disk has no room. */
   public void start() {
     node.system().scheduler().scheduleWithFixedDelay(LOOK_EVERY, LOOK_EVERY, this::maybeBeginRound,

@@ -2,7 +2,6 @@ package io.flotilla.cluster.register;
 
 import io.flotilla.cluster.duty.Rounds;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.Registry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +36,7 @@ final class Sweeper {
   }
 
   void start() {
-    ActorRef<Rounds.Command> rounds = node.spawn(NodeHealth.dutiesOf(node).whileLeading(Registry.META,
+    ActorRef<Rounds.Command> rounds = node.spawn(node.duties().whileLeading(Registry.META,
         Rounds.of("The sweep of the registers", INTERVAL, this::maybeSweep)), "register-sweeper");
     node.directory().follow(_ -> rounds.tell(Rounds.Wake.INSTANCE));
   }

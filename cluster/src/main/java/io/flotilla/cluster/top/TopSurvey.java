@@ -4,7 +4,6 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.throttle.Waits;
 import io.flotilla.cluster.top.TopProtocol.Busiest;
 import io.flotilla.cluster.top.TopProtocol.GetBusiest;
@@ -50,13 +49,13 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
   }
 
   private static Traffic trafficOf(NodeContext node, Ranking ranking) {
-    Stream<Waits> waits = NodeHealth.throttlesOf(node).lastMinute().filter(row -> ranking.includes(row.port()));
-    return new Traffic(Busiest.of(NodeHealth.requestsOf(node).lastMinute(), ranking), Waits.longest(waits, TopProtocol.MAX_ROWS));
+    Stream<Waits> waits = node.throttles().lastMinute().filter(row -> ranking.includes(row.port()));
+    return new Traffic(Busiest.of(node.requests().lastMinute(), ranking), Waits.longest(waits, TopProtocol.MAX_ROWS));
   }
 
   /** The limit applies only to the sums, because a client that spreads its requests may be the busiest on no single node. */
   public static CompletionStage<TopSurvey> gather(NodeContext node, Ranking ranking, int limit) {
-    NodeQuestions questions = NodeHealth.questionsOf(node);
+    NodeQuestions questions = node.questions();
     return Asks.gatherById(questions.allNodes(), id -> ask(questions, id, ranking))
         .thenApplyAsync(answers -> of(answers, ranking, limit), node.system().executionContext());
   }

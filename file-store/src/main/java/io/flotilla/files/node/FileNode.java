@@ -3,7 +3,6 @@ package io.flotilla.files.node;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
 import io.flotilla.files.chunk.ChunkClient;
@@ -36,14 +35,14 @@ public record FileNode(FileSettings settings, Chains chains, NamespaceClient nam
 
   /** All requests to Raft groups go through {@code groups}. */
   public static FileNode of(NodeContext node, GroupClient groups, FilePlatform unwatched, FileSettings settings) {
-    WatchedDisk disk = new WatchedDisk(unwatched.disk(), NodeHealth.watchdogOf(node));
+    WatchedDisk disk = new WatchedDisk(unwatched.disk(), node.watchdog());
     FilePlatform platform = unwatched.withDisk(disk);
     RandomGenerator random = node.newRandom();
     Supplier<UUID> ids = () -> new UUID(random.nextLong(), random.nextLong());
     LocalChunks local = new LocalChunks(disk, settings.reserveBytes(), disk::isStalled);
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
     NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings,
-        node::folderLevel, new BucketGrowth(NodeHealth.quotasOf(node)));
+        node::folderLevel, new BucketGrowth(node.quotas()));
     int maxReads = Math.clamp(platform.network().maxConnections() / 8, 1, MAX_REMOTE_READS);
     return new FileNode(settings, chains, namespace, new Presence(chains, namespace, new RegistryClient(groups), settings, ids.get()),
         new Avoided(platform.threads()), new ChunkClient(platform, settings.memberTimeout()),

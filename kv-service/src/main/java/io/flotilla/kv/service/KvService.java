@@ -2,7 +2,6 @@ package io.flotilla.kv.service;
 
 import io.flotilla.cluster.duty.Duties;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.quota.MeteredStore;
@@ -53,7 +52,7 @@ public final class KvService implements Service {
     caches = new NearCaches(store, node.groups(), node.directory());
     tables = new TableTime(node.clock(), node.time()::after).tablesOf(store);
     keyMeters = new KeyMeters(node.groups());
-    Duties duties = NodeHealth.dutiesOf(node);
+    Duties duties = node.duties();
     ActorRef<ShardMover.Command> mover = node.spawn(duties.whileLeading(Registry.META,
         ShardMover.create(node.directory(), node.groups(), node.clock(), moveBytesPerSecond, events)), ShardMover.NAME);
     node.directory().follow(_ -> mover.tell(ShardMover.ViewChanged.INSTANCE));

@@ -2,7 +2,6 @@ package io.flotilla.mapreduce.actor;
 
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.mapreduce.job.JobClient;
@@ -53,7 +52,7 @@ public final class JobService implements Service {
     node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
         () -> new TreeSet<>(node.directory().latest().addresses().keySet()),
         (worker, message) -> node.send(worker, MapReduceWorker.NAME, message),
-        () -> node.localReplica(Registry.META), engine.planner(), settings, node.clock(), events), NodeHealth.dutiesOf(node)), COORDINATOR);
+        () -> node.localReplica(Registry.META), engine.planner(), settings, node.clock(), events), node.duties()), COORDINATOR);
   }
 
   /** A client that waits at most {@code maxWait} for a coordinator. */

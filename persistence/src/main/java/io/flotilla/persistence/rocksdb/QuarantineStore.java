@@ -37,10 +37,6 @@ public final class QuarantineStore {
     this.marks = new NodeRecordStore(database, writer, KeyLayout.quarantineRecord());
   }
 
-  public static QuarantineStore of(RocksPersistence persistence) {
-    return persistence.quarantine();
-  }
-
   public DurableRecord marks() {
     return marks;
   }

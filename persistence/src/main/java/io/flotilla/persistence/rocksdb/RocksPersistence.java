@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.codec.InternalApi;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.JournalArchive;
@@ -122,7 +123,9 @@ public final class RocksPersistence implements Extension {
     }
   }
 
-  void follow(IntSupplier level) {
+  /** Lets the database use the kinds of files that the level of a node's folder allows. */
+  @InternalApi
+  public void follow(IntSupplier level) {
     folderLevel = level;
   }
 
@@ -134,7 +137,8 @@ public final class RocksPersistence implements Extension {
     return journal;
   }
 
-  QuarantineStore quarantine() {
+  @InternalApi
+  public QuarantineStore quarantine() {
     return quarantine;
   }
 

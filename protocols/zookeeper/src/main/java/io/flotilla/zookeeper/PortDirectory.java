@@ -2,7 +2,6 @@ package io.flotilla.zookeeper;
 
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +43,7 @@ public final class PortDirectory {
 
   /** All nodes that this node knows, ordered by id. Another node may answer at an address, if nodes have just moved. */
   public CompletionStage<List<OfNode>> askAll() {
-    return NodeHealth.questionsOf(node).<OfNode>askAll(DIRECTORY, GetPort::new).thenApply(answers -> answers.keySet().stream()
+    return node.questions().<OfNode>askAll(DIRECTORY, GetPort::new).thenApply(answers -> answers.keySet().stream()
         .map(id -> answers.get(id).ifAnswered().filter(port -> port.id().equals(id)).orElse(new OfNode(id, false, Optional.empty()))).toList());
   }
 }

@@ -2,7 +2,6 @@ package io.flotilla.zookeeper;
 
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.codec.Since;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.SessionClient;
@@ -58,7 +57,7 @@ public final class SessionDirectory {
    */
   public CompletionStage<Map<Long, SessionClient>> find(List<Long> sessionIds) {
     BinaryOperator<SessionClient> newer = BinaryOperator.maxBy(Comparator.comparingLong(SessionClient::epoch));
-    return NodeHealth.questionsOf(node).<FoundClients>askAll(DIRECTORY, replyTo -> new FindClients(sessionIds, replyTo))
+    return node.questions().<FoundClients>askAll(DIRECTORY, replyTo -> new FindClients(sessionIds, replyTo))
         .thenApply(answers -> answers.values().stream().flatMap(answer -> answer.ifAnswered().stream()).flatMap(found -> found.clients().stream())
             .collect(Collectors.toMap(SessionClient::sessionId, client -> client, newer)));
   }

@@ -5,7 +5,6 @@ import io.flotilla.cluster.check.CheckVerdict;
 import io.flotilla.cluster.check.LastCheck;
 import io.flotilla.cluster.check.RecentChecks;
 import io.flotilla.cluster.health.NodeCondition;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmType;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.util.List;
@@ -29,13 +28,13 @@ final class Alarms {
     if (!replicas.members().contains(self)) {
       return CompletableFuture.completedFuture(new MemberAlarms(self, List.of(), Optional.empty()));
     }
-    List<NodeCondition> conditions = NodeHealth.of(replicas.node()).conditions();
+    List<NodeCondition> conditions = replicas.node().health().conditions();
     return lastVerdict().thenApply(verdict -> new MemberAlarms(self, conditions, verdict));
   }
 
   /** As in etcd, a silent member raises no alarm. */
   CompletionStage<GroupAlarms> ofAll() {
-    return Asks.gatherById(replicas.members(), NodeHealth.of(replicas.node())::conditionsIfReachable)
+    return Asks.gatherById(replicas.members(), replicas.node().health()::conditionsIfReachable)
         .thenCombine(lastVerdict(), (conditions, verdict) ->
             conditions.keySet().stream().map(id -> new MemberAlarms(id, conditions.get(id).orElse(List.of()), verdict)).toList())
         .thenCompose(members -> replicasIfAnyIsFull(members).thenApply(running -> new GroupAlarms(members, running)));

@@ -2,7 +2,6 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.SlowDispatcher;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestsEnded;
@@ -86,7 +85,7 @@ public final class Gateway {
     this.access = access;
     this.events = events;
     system = node.system();
-    listener = NodeHealth.requestsOf(node);
+    listener = node.requests();
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
     Replicas replicas = new Replicas(node);
     leadership = new Leadership(replicas, events);

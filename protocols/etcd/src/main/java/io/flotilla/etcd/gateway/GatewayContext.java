@@ -2,7 +2,6 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdQuery.Evaluate;
 import io.flotilla.etcd.store.EtcdReply;
@@ -57,13 +56,13 @@ final class GatewayContext {
     this.self = self;
     replicas = new Replicas(node);
     pacer = new Pacer(self::pause);
-    throttle = new CallThrottle(NodeHealth.throttlesOf(node).of(ClientPort.ETCD), group.limit(), self);
+    throttle = new CallThrottle(node.throttles().of(ClientPort.ETCD), group.limit(), self);
     pages = new Pages(group, leadership, self, pacer, throttle, node::folderLevel);
     feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);
     reclaiming = new WriteLanes(group, self, random, false);
-    growth = new PutGrowth(NodeHealth.quotasOf(node));
+    growth = new PutGrowth(node.quotas());
     memberId = Replicas.memberIdOf(node.self().id());
   }
 

@@ -3,7 +3,6 @@ package io.flotilla.etcd.gateway;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmType;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
@@ -29,7 +28,7 @@ public final class Health {
 
   /** Whether this node's replica answers, if one runs. It needs no other node, because a restart would not bring that back. */
   public CompletionStage<Optional<EtcdError>> checkLiveness() {
-    Optional<String> hang = NodeHealth.of(replicas.node()).whyNotAlive();
+    Optional<String> hang = replicas.node().health().whyNotAlive();
     if (hang.isPresent()) {
       return completedFuture(hang.map(reason -> EtcdError.ofFlotilla(Code.UNAVAILABLE, reason)));
     }

@@ -6,8 +6,6 @@ import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.LevelClient;
-import io.flotilla.cluster.node.NodeHealth;
-import io.flotilla.cluster.node.SpaceReclaimer;
 import io.flotilla.etcd.store.EtcdCommand.SweepNow;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.wire.ClusterMessages.HashKvRequest;
@@ -81,7 +79,7 @@ final class MaintenanceCalls {
   }
 
   private CompletionStage<AdminReply> reclaim() {
-    return context.self.adopt(SpaceReclaimer.of(context.node).map(reclaimer -> reclaimer.reclaim(EtcdGroup.ID::equals))
+    return context.self.adopt(context.node.reclaimer().map(reclaimer -> reclaimer.reclaim(EtcdGroup.ID::equals))
         .orElseGet(new AdminReply.Done()::now));
   }
 
@@ -100,7 +98,7 @@ final class MaintenanceCalls {
   }
 
   private CompletionStage<Optional<Effect.ChangeOutcome>> transfer(PeerId leader, PeerId target) {
-    return NodeHealth.of(context.node).obstacleToLead(EtcdGroup.ID, target.node()).thenCompose(obstacle -> obstacle.isPresent()
+    return context.node.health().obstacleToLead(EtcdGroup.ID, target.node()).thenCompose(obstacle -> obstacle.isPresent()
         ? completedFuture(obstacle.<Effect.ChangeOutcome>map(Effect.ChangeOutcome.Rejected::new))
         : context.replicas.<Effect.ChangeOutcome>ask(leader.node(),
             replyTo -> new RaftPeer.TransferLeadership(target, replyTo), context.settings.requestTimeout()));

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.raft.actor.RaftPeer;
@@ -51,7 +50,7 @@ public record Replicas(NodeContext node) {
 
   /** The error for probes while this node's disk or the group's state machine is stalled. */
   Optional<EtcdError> ownStall() {
-    return NodeHealth.of(node).stallOf(EtcdGroup.ID).map(stall -> EtcdError.ofFlotilla(Code.UNAVAILABLE, stall.text()));
+    return node.health().stallOf(EtcdGroup.ID).map(stall -> EtcdError.ofFlotilla(Code.UNAVAILABLE, stall.text()));
   }
 
   public boolean isOwn(ReplicaStatus status) {
@@ -64,6 +63,6 @@ public record Replicas(NodeContext node) {
   }
 
   <A> CompletionStage<Optional<A>> ask(String member, Function<ActorRef<A>, RaftPeer.Command> question, Duration limit) {
-    return NodeHealth.questionsOf(node).askReplica(member, EtcdGroup.ID, question, limit);
+    return node.questions().askReplica(member, EtcdGroup.ID, question, limit);
   }
 }

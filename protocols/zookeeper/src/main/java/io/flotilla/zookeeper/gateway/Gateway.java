@@ -1,7 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.port.budget.User;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.zookeeper.wire.Identity;
@@ -30,7 +29,7 @@ public final class Gateway {
 
   private Gateway(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
     this.settings = settings;
-    requests = NodeHealth.requestsOf(node);
+    requests = node.requests();
     actor = node.spawnOnLoops(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
   }
 

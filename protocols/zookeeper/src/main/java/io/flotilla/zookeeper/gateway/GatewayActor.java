@@ -2,7 +2,6 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.traffic.ClientPort;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.tree.TreeCommand;
@@ -63,7 +62,7 @@ final class GatewayActor implements TreeCalls {
     nodeId = node.self().id();
     tree = new TreeClient(node.groups(), node.time());
     gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
-        events, NodeHealth.requestsOf(node), NodeHealth.throttlesOf(node).of(ClientPort.ZOOKEEPER),
+        events, node.requests(), node.throttles().of(ClientPort.ZOOKEEPER),
         task -> context.getSelf().tell(new Deferred(task)));
   }
 

@@ -2,7 +2,6 @@ package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.raft.actor.ReplicaStatus;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -28,7 +27,7 @@ public record ServerStates(NodeContext node, Gateway gateway, AnswerLatencies la
    * serve. A state does not arrive on an event loop, because {@code mntr} then counts the open files.
    */
   public CompletionStage<Optional<ServerState>> ask() {
-    if (NodeHealth.of(node).stallOf(TreeClient.GROUP).isPresent()) {
+    if (node.health().stallOf(TreeClient.GROUP).isPresent()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return new TreeClient(node.groups(), node.time()).ask(new TreeQuery.Summarize(), TREE_LIMIT).thenCompose(outcome ->
@@ -55,6 +54,6 @@ public record ServerStates(NodeContext node, Gateway gateway, AnswerLatencies la
 
   /** Leaves out the replicas that do not answer. */
   private CompletionStage<List<ReplicaStatus>> statusOf(Stream<String> nodeIds) {
-    return Asks.gatherPresent(nodeIds.map(id -> NodeHealth.questionsOf(node).statusOf(id, TreeClient.GROUP, REPLICA_LIMIT)));
+    return Asks.gatherPresent(nodeIds.map(id -> node.questions().statusOf(id, TreeClient.GROUP, REPLICA_LIMIT)));
   }
 }

@@ -19,7 +19,6 @@ import io.flotilla.cluster.metering.QuotaClient;
 import io.flotilla.cluster.metering.QuotaService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.planner.PlannerClient;
@@ -390,7 +389,7 @@ public final class ClusterSimulation {
 
   /** What the node knows about the use of quotas. */
   public QuotaGuard quotas(String node) {
-    return NodeHealth.quotasOf(contextOf(node));
+    return contextOf(node).quotas();
   }
 
   private NodeContext contextOf(String node) {
@@ -419,7 +418,7 @@ public final class ClusterSimulation {
 
   /** Whether the node is stopping. A scenario begins the stop here, and later crashes the node. */
   public StopNotice stopNotice(String node) {
-    return NodeHealth.of(contextOf(node)).stopNotice();
+    return contextOf(node).stopNotice();
   }
 
   /** Repeats an operator's request until it succeeds. It must succeed within the bound. */

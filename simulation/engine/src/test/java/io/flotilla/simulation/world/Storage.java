@@ -7,7 +7,6 @@ import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.JournalArchive;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotArchive;
-import io.flotilla.persistence.rocksdb.FolderFormats;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.actor.FileSnapshotSpool;
@@ -109,7 +108,7 @@ abstract class Storage {
           pekko.actor.provider = local
           """.formatted(folder)).withFallback(ConfigFactory.load()));
       RocksPersistence persistence = RocksPersistence.get(system);
-      FolderFormats.follow(persistence, level);
+      persistence.follow(level::level);
       inbox = Adapter.toClassic(Adapter.spawnAnonymous(system, collectReplies()));
       databases = RecordSpace.of(persistence, 0).databases();
       journalArchive = persistence.journalArchive();

@@ -3,7 +3,6 @@ package io.flotilla.simulation.scenario.cluster;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.top.Ranking;
 import io.flotilla.cluster.top.Ranking.Measure;
@@ -84,7 +83,7 @@ final class TopScenario {
 
   private void report(String node, String user, int count) {
     for (int number = 0; number < count; number++) {
-      NodeHealth.requestsOf(contexts.get(node)).onServed(
+      contexts.get(node).requests().onServed(
           new ServedRequest(ClientPort.REST, ServedRequest.Kind.TIMED, "GET", "key", user, ClientAddress.UNKNOWN, 1, 1, "200", 0));
     }
   }

@@ -4,7 +4,6 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.throttle.Throttle;
@@ -123,7 +122,7 @@ final class EtcdStory {
     GatewayWatch watch = new GatewayWatch(world, () -> leaderlessNanos.put(context.self().id(), world.nowNanos()));
     Gateway gateway = new Gateway(context, settings, access, watch, SPOOL);
     gateways.put(context.self().id(), gateway);
-    throttles.put(context.self().id(), NodeHealth.throttlesOf(context).of(ClientPort.ETCD));
+    throttles.put(context.self().id(), context.throttles().of(ClientPort.ETCD));
     EtcdService service = EtcdService.withGateway(context, gateway, "http://" + context.self().id(), limits);
     return new Service() {
       @Override

@@ -3,7 +3,6 @@ package io.flotilla.simulation.scenario.zookeeper;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.node.NodeHealth;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.throttle.Throttle;
@@ -126,7 +125,7 @@ final class ZooKeeperStory {
     ZooKeeperService service = ZooKeeperService.start(context, setup.gateway(), () -> Instant.ofEpochMilli(node.clock().millis()),
         new BugWatch(world), setup.limits());
     gateways.put(node.id(), service.gateway().orElseThrow());
-    throttles.put(node.id(), NodeHealth.throttlesOf(context).of(ClientPort.ZOOKEEPER));
+    throttles.put(node.id(), context.throttles().of(ClientPort.ZOOKEEPER));
     return new Service() {
       @Override
       public Map<String, MachineFactory> kinds() {
