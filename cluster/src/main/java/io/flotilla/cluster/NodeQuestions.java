@@ -21,20 +21,25 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param level that of this node's folder. All nodes know the questions up to it
  */
 public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirectory directory, NodeActors actors, IntSupplier level) {
-  /** An actor that runs on each node, the level from which other nodes may be asked, and the time for an answer. */
-  public record Target(String actor, int level, Duration limit) {
-    /** Is asked at any level. */
-    public Target(String actor, Duration limit) {
-      this(actor, 0, limit);
+  /**
+   * An actor that runs on each node, and answers the question {@code Q} with {@code A}.
+   *
+   * @param level from which other nodes may be asked
+   * @param isOwnLocal whether this process answers for its node's id, and does so at any level
+   */
+  public record Target<Q, A>(String actor, int level, boolean isOwnLocal, Duration limit) {
+    /** Even this node's id means the process at its address in the view, because this one may be a second process with that id. */
+    public static <Q, A> Target<Q, A> always(String actor, Duration limit) {
+      return new Target<>(actor, 0, false, limit);
+    }
+
+    public static <Q, A> Target<Q, A> since(int level, String actor, Duration limit) {
+      return new Target<>(actor, level, true, limit);
     }
   }
 
-  /**
-   * A node's id means the process at its address in the view, because this one may be a second process with that id. But this
-   * process answers a question with a level for itself, and does so at any level.
-   */
-  public <A> CompletionStage<NodeAnswer<A>> ask(String node, Target target, Function<ActorRef<A>, Object> question) {
-    boolean isLocal = target.level > 0 && node.equals(self.id());
+  public <Q, A> CompletionStage<NodeAnswer<A>> ask(String node, Target<Q, A> target, Function<ActorRef<A>, Q> question) {
+    boolean isLocal = target.isOwnLocal && node.equals(self.id());
     if (!isLocal && level.getAsInt() < target.level) {
       return completedFuture(new NodeAnswer.TooOld<>());
     }
@@ -43,7 +48,7 @@ public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirector
         .thenApply(answer -> answer.isPresent() ? new NodeAnswer.Answered<>(answer.get()) : new NodeAnswer.Silent<>());
   }
 
-  public <A> CompletionStage<SortedMap<String, NodeAnswer<A>>> askAll(Target target, Function<ActorRef<A>, Object> question) {
+  public <Q, A> CompletionStage<SortedMap<String, NodeAnswer<A>>> askAll(Target<Q, A> target, Function<ActorRef<A>, Q> question) {
     return Asks.gatherById(allNodes(), node -> ask(node, target, question));
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.NodeQuestions.Target;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeQuestionsTest {
-  private static final NodeQuestions.Target GREETER = new NodeQuestions.Target("greeter", 3, Duration.ofMinutes(1));
+  private static final Target<Greet, String> GREETER = Target.since(3, "greeter", Duration.ofMinutes(1));
 
   private record Greet(ActorRef<String> replyTo) {}
 
@@ -35,7 +36,7 @@ class NodeQuestionsTest {
 
   @Test
   void belowTheLevelOnlyThisNodeIsAsked() {
-    assertThat(atLevel(2).<String>askAll(GREETER, Greet::new).toCompletableFuture().join())
+    assertThat(atLevel(2).askAll(GREETER, Greet::new).toCompletableFuture().join())
         .isEqualTo(Map.of("n1", new NodeAnswer.Answered<>("hello"), "n2", new NodeAnswer.TooOld<>(), "n3", new NodeAnswer.TooOld<>()));
     assertThat(greetings).hasValue(1);
   }
@@ -47,7 +48,7 @@ class NodeQuestionsTest {
 
   @Test
   void aNodeWithoutAnAnswerOrAnAddressIsSilent() {
-    assertThat(ask("n2", new NodeQuestions.Target("absent", Duration.ofMillis(20)))).isEqualTo(new NodeAnswer.Silent<>());
+    assertThat(ask("n2", Target.always("absent", Duration.ofMillis(20)))).isEqualTo(new NodeAnswer.Silent<>());
     assertThat(ask("n9", GREETER)).isEqualTo(new NodeAnswer.Silent<>());
   }
 
@@ -55,12 +56,12 @@ class NodeQuestionsTest {
   void aSecondProcessDoesNotAnswerForTheRegisteredNode() {
     NodeActors actors = meta.actors.restrictedTo(meta.contact("n1").address()::equals, meta.system().ignoreRef());
     NodeQuestions second = new NodeQuestions(meta.system(), Contact.unknown("n1"), meta.directory, actors, () -> 3);
-    assertThat(second.<String>ask("n1", new NodeQuestions.Target(GREETER.actor(), GREETER.limit()), Greet::new).toCompletableFuture().join())
+    assertThat(second.<Greet, String>ask("n1", Target.always(GREETER.actor(), GREETER.limit()), Greet::new).toCompletableFuture().join())
         .isEqualTo(new NodeAnswer.Answered<>("hello"));
   }
 
-  private NodeAnswer<String> ask(String node, NodeQuestions.Target target) {
-    return atLevel(3).<String>ask(node, target, Greet::new).toCompletableFuture().join();
+  private NodeAnswer<String> ask(String node, Target<Greet, String> target) {
+    return atLevel(3).ask(node, target, Greet::new).toCompletableFuture().join();
   }
 
   private NodeQuestions atLevel(int level) {

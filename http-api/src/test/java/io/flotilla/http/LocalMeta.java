@@ -8,6 +8,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.metering.QuotaMachine;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.raft.machine.LeveledStateMachine;
 import io.flotilla.raft.machine.SectionedStateMachine;
@@ -25,9 +26,9 @@ final class LocalMeta implements GroupClient {
 
   LocalMeta(int level) {
     machine = new LeveledStateMachine(new SectionedStateMachine(new RegistryStateMachine(),
-        Map.of(AccessStateMachine.TAG, new AccessStateMachine(), S3SecretsMachine.TAG, new S3SecretsMachine(),
-            BackupNotesMachine.TAG, new BackupNotesMachine(), PartialBackupMachine.TAG, new PartialBackupMachine(),
-            QuotaMachine.TAG, new QuotaMachine(() -> { }))), level);
+        Map.of(MetaSection.ACCESS.tag(), new AccessStateMachine(), MetaSection.S3_SECRETS.tag(), new S3SecretsMachine(),
+            MetaSection.BACKUP_NOTES.tag(), new BackupNotesMachine(), MetaSection.PARTIAL_BACKUP.tag(), new PartialBackupMachine(),
+            MetaSection.QUOTAS.tag(), new QuotaMachine(() -> { }))), level);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.S3SecretsMachine;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
@@ -24,7 +25,7 @@ record AccessFrontend(ServiceFrontend.Started started, Credentials credentials) 
   private static final Service S3_SECRETS = new Service() {
     @Override
     public Map<Byte, Supplier<StateMachine>> sections() {
-      return Map.of(S3SecretsMachine.TAG, S3SecretsMachine::new);
+      return Map.of(MetaSection.S3_SECRETS.tag(), S3SecretsMachine::new);
     }
   };
 

@@ -4,6 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.access.S3SecretsMachine;
+import io.flotilla.cluster.backup.BackupNotesMachine;
+import io.flotilla.cluster.backup.PartialBackupMachine;
+import io.flotilla.cluster.check.LastChecksMachine;
+import io.flotilla.cluster.metering.QuotaMachine;
+import io.flotilla.cluster.register.EpochMachine;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.files.namespace.NamespaceMachine;
@@ -19,13 +26,13 @@ import io.flotilla.raft.machine.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The formats that do not follow from a type: ids that clients keep, tags of sections, snapshots, and effects of
@@ -77,24 +84,28 @@ final class HandWrittenFormats {
     return sample.substring(0, sample.indexOf(' '));
   }
 
-  /** A state machine that is a section has its tag in the constant {@code TAG}. */
-  private static List<Format> sections() throws IllegalAccessException {
-    List<Format> formats = new ArrayList<>();
-    for (Class<?> machine : ProductClasses.implementing(StateMachine.class)) {
-      for (Field field : machine.getDeclaredFields()) {
-        if (field.getName().equals("TAG")) {
-          field.setAccessible(true);
-          formats.add(Format.withoutSample("section %s %s".formatted(field.get(null), TypeNames.of(machine))));
-        }
-      }
-    }
-    return formats;
+  private static List<Format> sections() {
+    return Stream.of(MetaSection.values())
+        .map(section -> Format.withoutSample("section %s %s".formatted(section.tag(), TypeNames.of(machineOf(section))))).toList();
+  }
+
+  private static Class<? extends StateMachine> machineOf(MetaSection section) {
+    return switch (section) {
+      case JOBS -> JobsStateMachine.class;
+      case ACCESS -> AccessStateMachine.class;
+      case S3_SECRETS -> S3SecretsMachine.class;
+      case EPOCH -> EpochMachine.class;
+      case BACKUP_NOTES -> BackupNotesMachine.class;
+      case PARTIAL_BACKUP -> PartialBackupMachine.class;
+      case LAST_CHECKS -> LastChecksMachine.class;
+      case QUOTAS -> QuotaMachine.class;
+    };
   }
 
   /** The sections of level 1. */
   private static StateMachine meta() {
     return new SectionedStateMachine(new RegistryStateMachine(),
-        Map.of(JobsStateMachine.TAG, new JobsStateMachine(), AccessStateMachine.TAG, new AccessStateMachine()));
+        Map.of(MetaSection.JOBS.tag(), new JobsStateMachine(), MetaSection.ACCESS.tag(), new AccessStateMachine()));
   }
 
   private static List<Format> ofLog(String name, Supplier<StateMachine> machines, List<byte[]> log) {

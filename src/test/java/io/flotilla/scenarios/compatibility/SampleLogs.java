@@ -3,9 +3,9 @@ package io.flotilla.scenarios.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.cluster.access.AccessList;
-import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.KeyRange;
@@ -90,7 +90,7 @@ final class SampleLogs {
     Stream<byte[]> jobs = Stream.of(new JobCommand.Coordinate("n1"),
         new JobCommand.Change(1, List.of(new JobChange.Submitted(job, "request", 77)))).map(JobsStateMachine::command);
     Stream<byte[]> access = Stream.of(names, tokens)
-        .map(list -> SectionedStateMachine.tagged(AccessStateMachine.TAG, AccessList.CODEC.encode(list)));
+        .map(list -> SectionedStateMachine.tagged(MetaSection.ACCESS.tag(), AccessList.CODEC.encode(list)));
     return Stream.of(ofRegistry().map(RegistryCommand.CODEC::encode), jobs, access).flatMap(commands -> commands).toList();
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.scenarios.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.mapreduce.actor.JobNodes;
 import io.flotilla.mapreduce.actor.JobsStateMachine;
@@ -17,7 +18,7 @@ class CoordinatorCrashTest extends Lesson {
   @Test
   void theNextCoordinatorFinishesTheJobWithoutRepeatingATask() throws InterruptedException {
     TestGroup meta = TestGroup.start(testKit, 3, () ->
-        new SectionedStateMachine(new RegistryStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine())));
+        new SectionedStateMachine(new RegistryStateMachine(), Map.of(MetaSection.JOBS.tag(), new JobsStateMachine())));
     JobNodes jobs = new JobNodes(testKit, meta::replica);
 
     // Each worker starts one of three map tasks, and n1 finishes its task.

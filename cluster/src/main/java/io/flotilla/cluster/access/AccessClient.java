@@ -7,6 +7,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.SectionClient;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,11 +21,11 @@ public final class AccessClient {
   /** The list travels in one message. This is enough for some thousand tokens. */
   private static final int MAX_BYTES = 512 * 1024;
 
-  private final GroupClient groups;
+  private final SectionClient section;
   private volatile Optional<AccessList> copy = Optional.empty();
 
   public AccessClient(GroupClient groups) {
-    this.groups = groups;
+    this.section = new SectionClient(groups, MetaSection.ACCESS, LIMIT);
   }
 
   /** The latest list that this node has seen. */
@@ -92,8 +93,7 @@ public final class AccessClient {
   }
 
   private CompletionStage<Optional<AccessList>> send(GroupRequest.Kind kind, byte[] payload) {
-    return new MetaSection(groups, AccessStateMachine.TAG, LIMIT).send(kind, payload)
-        .thenApply(reply -> reply.map(AccessList.CODEC::decodeTrusted).flatMap(this::keep));
+    return section.send(kind, payload, AccessList.CODEC::decodeTrusted).thenApply(reply -> reply.ifAnswered().flatMap(this::keep));
   }
 
   private synchronized Optional<AccessList> keep(AccessList list) {

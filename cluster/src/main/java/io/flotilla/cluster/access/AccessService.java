@@ -3,6 +3,7 @@ package io.flotilla.cluster.access;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class AccessService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(AccessStateMachine.TAG, AccessStateMachine::new);
+    return Map.of(MetaSection.ACCESS.tag(), AccessStateMachine::new);
   }
 
   @Override

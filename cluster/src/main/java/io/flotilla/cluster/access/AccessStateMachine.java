@@ -5,8 +5,6 @@ import java.nio.ByteBuffer;
 
 /** The access list as a section of {@code meta}. A command is the next list, and the reply is the list after the command. */
 public final class AccessStateMachine extends RecordStateMachine<AccessList, AccessList, AccessList> {
-  public static final byte TAG = -3;
-
   private static final long ENTRY_BYTES = 512;
 
   public AccessStateMachine() {

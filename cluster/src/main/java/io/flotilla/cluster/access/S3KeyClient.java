@@ -6,10 +6,10 @@ import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.MetaSection;
-import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.SectionClient;
+import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -40,13 +40,13 @@ public final class S3KeyClient {
   /** Earlier levels keep a secret under its key's id, so they must never use an id twice. */
   private static final int LEVEL_OF_GIVEN_KEYS = 7;
 
-  private final GroupClient groups;
+  private final SectionClient section;
   private final AccessClient access;
   /** By slot. */
   private final Map<String, String> secrets = new ConcurrentHashMap<>();
 
   public S3KeyClient(GroupClient groups, AccessClient access) {
-    this.groups = groups;
+    this.section = new SectionClient(groups, MetaSection.S3_SECRETS, LIMIT);
     this.access = access;
   }
 
@@ -65,8 +65,7 @@ public final class S3KeyClient {
 
   /** Adds a new or restored key to the list that was read, or to a newer one. A key with its id stays as it is. */
   public CompletionStage<AdminReply> create(AccessList read, AccessList.Token key, String secret) {
-    return add(read, key, secret, isId(key.id()) ? S3SecretsMachine.LEVEL : LEVEL_OF_GIVEN_KEYS,
-        list -> list.s3Key(key.id()).map(_ -> new AdminReply.Done()));
+    return add(read, key, secret, !isId(key.id()), list -> list.s3Key(key.id()).map(_ -> new AdminReply.Done()));
   }
 
   /**
@@ -75,7 +74,7 @@ public final class S3KeyClient {
    * @param asOf the number of the only list that may get the key. Otherwise a late copy of the request could bring back a revoked secret
    */
   public CompletionStage<AdminReply> addGiven(AccessList read, AccessList.Token key, String secret, OptionalLong asOf) {
-    return add(read, key, secret, LEVEL_OF_GIVEN_KEYS, list -> {
+    return add(read, key, secret, true, list -> {
       Optional<AccessList.Token> same = list.tokens().values().stream().filter(token -> token.id().equals(key.id())).findFirst();
       if (same.isPresent()) {
         return Optional.of(new AdminReply.Conflict("the user %s has a key or token with this id; to change the secret, revoke it first"
@@ -94,14 +93,10 @@ public final class S3KeyClient {
     }
   }
 
-  private CompletionStage<AdminReply> add(AccessList read, AccessList.Token key, String secret, int neededLevel,
+  private CompletionStage<AdminReply> add(AccessList read, AccessList.Token key, String secret, boolean isGiven,
       Function<AccessList, Optional<AdminReply>> instead) {
-    return RegistryChanges.with(new LevelClient(groups).read(Registry.META), level -> {
-      if (level < neededLevel) {
-        String subject = neededLevel == LEVEL_OF_GIVEN_KEYS ? "imported S3 keys" : "S3 keys";
-        return new AdminReply.Conflict("%s need level %d, but the cluster is at level %d; run: flotilla upgrade finish"
-            .formatted(subject, neededLevel, level)).now();
-      }
+    CompletionStage<SectionReply<Integer>> usable = isGiven ? section.level(LEVEL_OF_GIVEN_KEYS) : section.level();
+    return RegistryChanges.with(isGiven ? "imported S3 keys need" : "S3 keys need", usable, level -> {
       String slot = level < LEVEL_OF_GIVEN_KEYS ? key.id() : key.id() + "/" + Secrets.create().substring(0, GENERATION_DIGITS);
       return add(read, new Addition(key, slot, secret, instead));
     });
@@ -155,7 +150,6 @@ public final class S3KeyClient {
     return list.s3SlotOf(id).map(secrets::get);
   }
 
-  /** Sends nothing for a list without keys. That matters at level 1, which lacks the section. */
   private CompletionStage<Boolean> copySecrets(AccessList list) {
     return secrets.keySet().containsAll(list.s3Slots()) ? CompletableFuture.completedFuture(true)
         : send(GroupRequest.Kind.QUERY, new byte[0]).thenApply(stored -> {
@@ -175,6 +169,6 @@ public final class S3KeyClient {
   }
 
   private CompletionStage<Optional<S3Secrets>> send(GroupRequest.Kind kind, byte[] payload) {
-    return new MetaSection(groups, S3SecretsMachine.TAG, LIMIT).send(kind, payload).thenApply(reply -> reply.map(S3Secrets.CODEC::decodeTrusted));
+    return section.send(kind, payload, S3Secrets.CODEC::decodeTrusted).thenApply(SectionReply::ifAnswered);
   }
 }

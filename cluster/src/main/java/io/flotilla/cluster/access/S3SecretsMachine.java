@@ -4,11 +4,8 @@ import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.RecordStateMachine;
 
 /** The secrets of S3 keys as a section of {@code meta}. Each reply has all secrets. */
-@Since(S3SecretsMachine.LEVEL)
+@Since(2)
 public final class S3SecretsMachine extends RecordStateMachine<S3Secrets, S3Secrets.Update, S3Secrets> {
-  public static final byte TAG = -4;
-  static final int LEVEL = 2;
-
   private static final long ENTRY_BYTES = 256;
 
   public S3SecretsMachine() {

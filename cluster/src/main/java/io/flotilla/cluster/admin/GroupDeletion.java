@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -30,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class GroupDeletion {
   /** The name of the actor that answers {@link Prepare} on each node. */
   public static final String NAME = "group-deletion";
-  private static final NodeQuestions.Target PREPARER = new NodeQuestions.Target(NAME, Duration.ofSeconds(5));
+  private static final Target<Prepare, Prepared> PREPARER = Target.always(NAME, Duration.ofSeconds(5));
 
   @Since(RegistryCommand.AsOf.LEVEL)
   public record Prepare(String groupId, long generation, ActorRef<Prepared> replyTo) {}
@@ -78,7 +79,7 @@ public final class GroupDeletion {
 
   private CompletionStage<Optional<String>> obstacleOn(String node, GroupEntry group) {
     Prepared silent = new Prepared(Optional.of("does not respond, and may still use the group (start it, or drain and remove it)"));
-    return questions.<Prepared>ask(node, PREPARER, replyTo -> new Prepare(group.id(), group.generation(), replyTo))
+    return questions.ask(node, PREPARER, replyTo -> new Prepare(group.id(), group.generation(), replyTo))
         .thenApply(NodeAnswer::ifAnswered)
         .thenApply(answer -> answer.orElse(silent).obstacle().map(obstacle -> node + " " + obstacle));
   }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -34,24 +35,25 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   private static final int LOOKS_BEFORE_FAILURE = 20;
   private static final String BY_EMPTY_FOLDER = "stop the node, move its data folder away, start it, and repeat the repair";
 
+  /** {@code failures} counts those in a row. */
+  private record Look(AdminReply reply, int failures, boolean isLast) {}
+
   CompletionStage<AdminReply> run() {
-    return attempt(0);
+    return attempt(0).thenCompose(first -> time.repeatFrom(first, look -> attempt(look.failures), LOOK_AGAIN, look -> !look.isLast))
+        .thenApply(Look::reply);
   }
 
-  private CompletionStage<AdminReply> attempt(int failedLooks) {
-    CompletionStage<AdminReply> replaced = andThen(andThen(checkQuarantines(), this::checkMajorities), this::replace);
-    return andThen(replaced, () -> checkReplicas().thenCompose(found -> onLooked(found, failedLooks)));
+  private CompletionStage<Look> attempt(int failures) {
+    return andThen(andThen(checkQuarantines(), this::checkMajorities), this::replace).thenCompose(replaced -> replaced instanceof AdminReply.Done
+        ? checkReplicas().thenApply(found -> judge(found, failures)) : CompletableFuture.completedFuture(new Look(replaced, 0, true)));
   }
 
-  private CompletionStage<AdminReply> onLooked(AdminReply found, int failedLooks) {
-    boolean hasFailed = found instanceof AdminReply.Conflict;
-    if (found instanceof AdminReply.Done || (hasFailed && failedLooks >= LOOKS_BEFORE_FAILURE)) {
-      return found.now();
+  private Look judge(AdminReply found, int failures) {
+    boolean isLate = time.until(untilNanos).isZero();
+    if (found instanceof AdminReply.Conflict(var detail)) {
+      return failures >= LOOKS_BEFORE_FAILURE ? new Look(found, failures, true) : new Look(inProgress(detail), failures + 1, isLate);
     }
-    if (time.until(untilNanos).isZero()) {
-      return (found instanceof AdminReply.Conflict(var detail) ? inProgress(detail) : found).now();
-    }
-    return time.after(LOOK_AGAIN).thenCompose(_ -> attempt(hasFailed ? failedLooks + 1 : 0));
+    return new Look(found, 0, isLate || found instanceof AdminReply.Done);
   }
 
   /** Only finds the reason for a refusal early. A silent node fails the check of its replicas. */

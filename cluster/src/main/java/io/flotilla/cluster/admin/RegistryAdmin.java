@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
@@ -39,7 +40,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Carries out an operator's changes, mostly in the registry, which the nodes follow. */
 public record RegistryAdmin(NodeQuestions questions, LevelClient levels, RegistryChanges changes, RaftClock clock, ClusterHealth health,
     ClusterViews views, ReadinessCheck check) implements ClusterAdmin {
-  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, ClusterViews.STATUS_LIMIT);
+  private static final Target<GroupManager.GetOrigin, GroupManager.Origin> MANAGER = Target.always(GroupManager.NAME, ClusterViews.STATUS_LIMIT);
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
 
   public static RegistryAdmin of(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager,
@@ -146,7 +147,7 @@ public record RegistryAdmin(NodeQuestions questions, LevelClient levels, Registr
       return new AdminReply.NotFound("node %s does not exist; existing nodes: %s".formatted(node, known)).now();
     }
     // Asks the node itself, because the registry may still contain the id of the former folder.
-    return questions.<GroupManager.Origin>ask(node, MANAGER, GroupManager.GetOrigin::new)
+    return questions.ask(node, MANAGER, GroupManager.GetOrigin::new)
         .thenCompose(answer -> answer.ifAnswered().map(data -> repairNode(node, data.folderId()))
             .orElseGet(() -> completedFuture(new AdminReply.Unavailable("%s does not reply; a node must run to be repaired".formatted(node)))));
   }

@@ -7,6 +7,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.cluster.registry.SectionReply;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.machine.RecordStateMachine.Outcome;
@@ -61,6 +62,13 @@ public final class RegistryChanges {
   /** Continues with an answer of {@code meta} or of the planner. If there is none, the request is not applied. */
   public static <T> CompletionStage<AdminReply> with(CompletionStage<Optional<T>> answer, Function<T, CompletionStage<AdminReply>> next) {
     return answer.thenCompose(known -> known.map(next).orElseGet(ClusterAdmin.NO_META_LEADER::now));
+  }
+
+  /** The same for a section of {@code meta}. {@code subject} begins the refusal below its level, as in "quotas need". */
+  public static <T> CompletionStage<AdminReply> with(String subject, CompletionStage<SectionReply<T>> answer,
+      Function<T, CompletionStage<AdminReply>> next) {
+    return answer.thenCompose(reply -> reply instanceof SectionReply.LevelTooLow<T> low ? new AdminReply.Conflict(low.text(subject)).now()
+        : reply.ifAnswered().map(next).orElseGet(ClusterAdmin.NO_META_LEADER::now));
   }
 
   public CompletionStage<AdminReply> execute(RegistryCommand command) {

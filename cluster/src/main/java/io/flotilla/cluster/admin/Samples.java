@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,7 +33,7 @@ public final class Samples {
   private static final long KEPT = Duration.ofMinutes(15).dividedBy(INTERVAL);
   private static final Duration OVERLAP = INTERVAL.multipliedBy(3);
   private static final int COPIED_NODES = 9;
-  private static final NodeQuestions.Target KEEPER = new NodeQuestions.Target(NAME, Duration.ofMillis(500));
+  private static final Target<GetSamples, OfNode> KEEPER = Target.always(NAME, Duration.ofMillis(500));
 
   /** Rate and latency are those of HTTP requests for keys. The time is that of the node's wall clock. */
   public record Sample(long timeMillis, double requestsPerSecond, double p99Millis, Heap heap, Disk disk) {}
@@ -102,7 +103,7 @@ public final class Samples {
     return Asks.gather(addresses.entrySet().stream().filter(node -> wanted.contains(node.getKey())).map(node -> {
       // A copy may end in the future, if the node's clock was wrong.
       long afterMillis = Math.min(lastMillisOf(copies.getOrDefault(node.getKey(), List.of())), System.currentTimeMillis() - OVERLAP.toMillis());
-      return questions.<OfNode>ask(node.getKey(), KEEPER, replyTo -> new GetSamples(afterMillis, replyTo)).thenApply(NodeAnswer::ifAnswered)
+      return questions.ask(node.getKey(), KEEPER, replyTo -> new GetSamples(afterMillis, replyTo)).thenApply(NodeAnswer::ifAnswered)
           .thenApply(answer -> new OfNode(node.getKey(), answer.isPresent(),
               copies.merge(node.getKey(), answer.map(OfNode::samples).orElse(List.of()), Samples::joined)));
     }));

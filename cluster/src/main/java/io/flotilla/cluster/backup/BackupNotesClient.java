@@ -4,11 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
-import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.cluster.registry.MetaSection;
-import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.SectionClient;
+import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,38 +21,27 @@ import java.util.concurrent.CompletionStage;
 public final class BackupNotesClient {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
-  private final GroupClient groups;
+  private final SectionClient notes;
+  private final SectionClient partials;
 
   public BackupNotesClient(GroupClient groups) {
-    this.groups = groups;
+    notes = new SectionClient(groups, MetaSection.BACKUP_NOTES, LIMIT);
+    partials = new SectionClient(groups, MetaSection.PARTIAL_BACKUP, LIMIT);
   }
 
   /** Refuses a cluster below the level of parts. */
   public CompletionStage<Void> requireLevel() {
-    return requireLevel(BackupPart.LEVEL);
-  }
-
-  private CompletionStage<Void> requireLevel(int needed) {
-    return level().thenAccept(level -> {
-      if (level < needed) {
-        throw PartRefusal.lasting("this needs level %d, but the cluster is at level %d; run: flotilla upgrade finish"
-            .formatted(needed, level));
-      }
-    });
-  }
-
-  private CompletionStage<Integer> level() {
-    return new LevelClient(groups).read(Registry.META).thenApply(known -> known.orElseThrow(PartRefusal::ofSilentMeta));
+    return notes.level().thenAccept(BackupNotesClient::valueOf);
   }
 
   public CompletionStage<BackupNotes> read() {
-    return send(GroupRequest.Kind.QUERY, new byte[0]);
+    return notes.read(BackupNotes.CODEC::decodeTrusted).thenApply(BackupNotesClient::valueOf);
   }
 
   /** A cluster below level 4 knows of none. */
   public CompletionStage<PartialBackup> readPartial() {
-    return level().thenCompose(level -> level < PartialBackup.LEVEL ? completedFuture(PartialBackup.NONE)
-        : send(GroupRequest.Kind.QUERY, PartialBackupMachine.TAG, new byte[0]).thenApply(PartialBackup.CODEC::decodeTrusted));
+    return partials.read(PartialBackup.CODEC::decodeTrusted)
+        .thenApply(reply -> reply.orBelowLevel(PartialBackup.NONE).orElseThrow(PartRefusal::ofSilentMeta));
   }
 
   /** Below level 4, it refuses a backup that lacks any part. */
@@ -68,20 +56,19 @@ public final class BackupNotesClient {
   }
 
   private CompletionStage<BackupNotes> add(BackupNotes news) {
-    return send(GroupRequest.Kind.RECLAIMING_COMMAND, BackupNotes.CODEC.encode(news));
+    return notes.send(GroupRequest.Kind.RECLAIMING_COMMAND, BackupNotes.CODEC.encode(news), BackupNotes.CODEC::decodeTrusted)
+        .thenApply(BackupNotesClient::valueOf);
   }
 
   private CompletionStage<byte[]> add(PartialBackup news) {
-    return requireLevel(PartialBackup.LEVEL).thenCompose(_ ->
-        send(GroupRequest.Kind.RECLAIMING_COMMAND, PartialBackupMachine.TAG, PartialBackup.CODEC.encode(news)));
+    return partials.send(GroupRequest.Kind.RECLAIMING_COMMAND, PartialBackup.CODEC.encode(news), bytes -> bytes)
+        .thenApply(BackupNotesClient::valueOf);
   }
 
-  private CompletionStage<BackupNotes> send(GroupRequest.Kind kind, byte[] payload) {
-    return requireLevel().thenCompose(_ -> send(kind, BackupNotesMachine.TAG, payload))
-        .thenApply(BackupNotes.CODEC::decodeTrusted);
-  }
-
-  private CompletionStage<byte[]> send(GroupRequest.Kind kind, byte tag, byte[] payload) {
-    return new MetaSection(groups, tag, LIMIT).send(kind, payload).thenApply(reply -> reply.orElseThrow(PartRefusal::ofSilentMeta));
+  private static <T> T valueOf(SectionReply<T> reply) {
+    if (reply instanceof SectionReply.LevelTooLow<T> low) {
+      throw PartRefusal.lasting(low.text("this needs"));
+    }
+    return reply.ifAnswered().orElseThrow(PartRefusal::ofSilentMeta);
   }
 }

@@ -7,8 +7,6 @@ import io.flotilla.raft.machine.RecordStateMachine;
 /** The {@link BackupNotes} as a section of {@code meta}. Each reply has the whole state. */
 @Since(BackupPart.LEVEL)
 public final class BackupNotesMachine extends RecordStateMachine<BackupNotes, BackupNotes, BackupNotes> {
-  public static final byte TAG = -6;
-
   private static final long BYTES = 64;
 
   public BackupNotesMachine() {

@@ -5,6 +5,7 @@ import io.flotilla.cluster.machines.MachinePart;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class BackupService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(BackupNotesMachine.TAG, BackupNotesMachine::new, PartialBackupMachine.TAG, PartialBackupMachine::new);
+    return Map.of(MetaSection.BACKUP_NOTES.tag(), BackupNotesMachine::new, MetaSection.PARTIAL_BACKUP.tag(), PartialBackupMachine::new);
   }
 
   /** A node needs no code of a machine to save it. */

@@ -6,8 +6,6 @@ import io.flotilla.raft.machine.RecordStateMachine;
 /** The newest {@link PartialBackup} as a section of {@code meta}. Each reply has the whole state. */
 @Since(PartialBackup.LEVEL)
 public final class PartialBackupMachine extends RecordStateMachine<PartialBackup, PartialBackup, PartialBackup> {
-  public static final byte TAG = -7;
-
   private static final long PART_BYTES = 128;
 
   public PartialBackupMachine() {

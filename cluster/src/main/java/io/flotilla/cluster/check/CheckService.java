@@ -3,6 +3,7 @@ package io.flotilla.cluster.check;
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
@@ -28,6 +29,6 @@ public final class CheckService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(LastChecksMachine.TAG, LastChecksMachine::new);
+    return Map.of(MetaSection.LAST_CHECKS.tag(), LastChecksMachine::new);
   }
 }

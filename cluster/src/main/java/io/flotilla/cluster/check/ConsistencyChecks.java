@@ -4,14 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupEntry;
-import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -45,18 +42,17 @@ public final class ConsistencyChecks {
   }
 
   private CompletionStage<CheckReply> with(String groupId, Function<GroupCheck, CompletionStage<CheckReply>> step) {
-    CompletionStage<Optional<Integer>> level = new LevelClient(node.groups()).read(Registry.META);
+    CompletionStage<SectionReply<Integer>> level = new LastChecksClient(node.groups()).section().level();
     return new RegistryClient(node.groups()).read(META_LIMIT).thenCompose(registry -> level.thenCompose(known -> {
-      if (registry.isEmpty() || known.isEmpty()) {
+      if (registry.isEmpty() || known instanceof SectionReply.Silent) {
         return refuse(new AdminReply.Unavailable("the group meta does not reply in time; it may have no majority"));
       }
       SortedMap<String, GroupEntry> groups = registry.get().groups();
       if (!groups.containsKey(groupId)) {
         return refuse(new AdminReply.NotFound("group %s does not exist; existing groups: %s".formatted(groupId, groups.keySet())));
       }
-      if (known.get() < CheckEntry.LEVEL) {
-        return refuse(new AdminReply.Conflict("a check needs level %s, but the cluster is at level %s; run: flotilla upgrade finish"
-            .formatted(CheckEntry.LEVEL, known.get())));
+      if (known instanceof SectionReply.LevelTooLow<Integer> low) {
+        return refuse(new AdminReply.Conflict(low.text("a check needs")));
       }
       return step.apply(new GroupCheck(node, registry.get(), groups.get(groupId)));
     }));

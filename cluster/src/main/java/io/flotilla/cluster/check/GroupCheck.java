@@ -53,24 +53,30 @@ record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
             : completedFuture(new HashSurvey(group, index.getAsLong(), before.reports()).progress()));
   }
 
-  CompletionStage<CheckReply> progress(long index) {
-    long startNanos = node.clock().nanos();
-    return survey(index).thenCompose(first -> awaitNews(first, first, startNanos));
+  /** The first and the latest survey of one check. */
+  private record Surveys(HashSurvey first, HashSurvey latest) {
+    Surveys followedBy(HashSurvey next) {
+      return new Surveys(next.index() == first.index() ? first : next, next);
+    }
+
+    Optional<String> standstills() {
+      return latest.standstillsSince(first);
+    }
+
+    boolean areNewsAfter(long waitedNanos) {
+      return latest.comparison().isPresent() || latest.failures().isPresent()
+          || waitedNanos >= (standstills().isEmpty() ? NEWS_INTERVAL : PATIENCE).toNanos();
+    }
   }
 
-  private CompletionStage<CheckReply> awaitNews(HashSurvey first, HashSurvey latest, long startNanos) {
-    if (latest.comparison().isPresent()) {
-      return conclude(latest.comparison().get());
-    }
-    if (latest.failures().isPresent()) {
-      return fail(latest.failures().get());
-    }
-    Optional<String> standstills = latest.standstillsSince(first);
-    if (node.clock().nanos() - startNanos >= (standstills.isEmpty() ? NEWS_INTERVAL : PATIENCE).toNanos()) {
-      return standstills.isEmpty() ? completedFuture(latest.progress()) : fail(standstills.get());
-    }
-    return node.time().after(POLL_PAUSE).thenCompose(_ -> survey(latest.index()))
-        .thenCompose(next -> awaitNews(next.index() == first.index() ? first : next, next, startNanos));
+  CompletionStage<CheckReply> progress(long index) {
+    long startNanos = node.clock().nanos();
+    return survey(index)
+        .thenCompose(first -> node.time().repeatFrom(new Surveys(first, first), seen -> survey(seen.latest.index()).thenApply(seen::followedBy),
+            POLL_PAUSE, seen -> !seen.areNewsAfter(node.clock().nanos() - startNanos)))
+        .thenCompose(seen -> seen.latest.comparison().map(this::conclude)
+            .or(() -> seen.latest.failures().or(seen::standstills).map(GroupCheck::fail))
+            .orElseGet(() -> completedFuture(seen.latest.progress())));
   }
 
   /** Follows the check to its end, and reports that. Only here is a failure stored, because a caller may name any index. */
@@ -87,7 +93,8 @@ record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
   }
 
   private CompletionStage<CheckReply> follow(CheckReply latest) {
-    return latest instanceof CheckReply.Running running ? progress(running.index()).thenCompose(this::follow) : completedFuture(latest);
+    return node.time().repeatFrom(latest, running -> progress(((CheckReply.Running) running).index()), Duration.ZERO,
+        CheckReply.Running.class::isInstance);
   }
 
   private CompletionStage<CheckReply> conclude(Comparison comparison) {

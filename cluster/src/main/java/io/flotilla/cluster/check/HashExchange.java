@@ -3,7 +3,7 @@ package io.flotilla.cluster.check;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.NodeAnswer;
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.check.CheckProtocol.GetHash;
 import io.flotilla.cluster.check.CheckProtocol.HashReport;
 import io.flotilla.cluster.node.NodeContext;
@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Both sides of {@link CheckProtocol}. Thread-safe. */
 record HashExchange(NodeContext node) {
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
-  private static final NodeQuestions.Target HASHES = new NodeQuestions.Target(CheckProtocol.NAME, Duration.ofSeconds(3));
+  private static final Target<GetHash, HashReport> HASHES = Target.always(CheckProtocol.NAME, Duration.ofSeconds(3));
 
   Behavior<GetHash> serve(String version) {
     return Behaviors.receiveMessage(question -> {
@@ -47,7 +47,7 @@ record HashExchange(NodeContext node) {
   }
 
   private CompletionStage<Optional<HashReport>> ask(GroupEntry group, String member) {
-    return node.questions().<HashReport>ask(member, HASHES, replyTo -> new GetHash(group.id(), group.peer(member), replyTo))
+    return node.questions().ask(member, HASHES, replyTo -> new GetHash(group.id(), group.peer(member), replyTo))
         .thenApply(NodeAnswer::ifAnswered);
   }
 }

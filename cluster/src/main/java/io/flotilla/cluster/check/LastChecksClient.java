@@ -5,12 +5,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.flotilla.cluster.check.LastChecksMachine.NoteCheck;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.cluster.registry.SectionClient;
+import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -29,14 +29,8 @@ public record LastChecksClient(GroupClient groups) {
         .thenCompose(registry -> registry.isEmpty() ? completedFuture(Optional.empty()) : read(registry.get()));
   }
 
-  /** Below the section's level, the registry would get the query. */
   CompletionStage<Optional<SortedMap<String, LastCheck>>> read(Registry registry) {
-    return new LevelClient(groups).read(Registry.META).thenCompose(level -> {
-      if (level.isEmpty() || level.get() < CheckEntry.LEVEL) {
-        return completedFuture(level.map(_ -> Collections.<String, LastCheck>emptySortedMap()));
-      }
-      return send(GroupRequest.Kind.QUERY, new byte[0]).thenApply(reply -> reply.map(all -> ofExisting(all, registry)));
-    });
+    return section().read(all -> ofExisting(all, registry)).thenApply(reply -> reply.orBelowLevel(Collections.emptySortedMap()));
   }
 
   private static SortedMap<String, LastCheck> ofExisting(byte[] encoded, Registry registry) {
@@ -46,14 +40,15 @@ public record LastChecksClient(GroupClient groups) {
     return checks;
   }
 
-  /** Returns whether {@code meta} has replied. The cluster must have the section's level. */
+  /** Returns whether {@code meta} has replied. */
   CompletionStage<Boolean> note(Registry registry, GroupEntry group, CheckVerdict verdict, long nowMillis) {
     LastCheck check = new LastCheck(group.generation(), group.desiredNumber(), nowMillis, verdict);
     NoteCheck note = new NoteCheck(group.id(), check, registry.number(), new TreeSet<>(registry.groups().keySet()));
-    return send(GroupRequest.Kind.RECLAIMING_COMMAND, NoteCheck.CODEC.encode(note)).thenApply(Optional::isPresent);
+    return section().send(GroupRequest.Kind.RECLAIMING_COMMAND, NoteCheck.CODEC.encode(note), bytes -> bytes)
+        .thenApply(SectionReply.Answered.class::isInstance);
   }
 
-  private CompletionStage<Optional<byte[]>> send(GroupRequest.Kind kind, byte[] payload) {
-    return new MetaSection(groups, LastChecksMachine.TAG, LIMIT).send(kind, payload);
+  SectionClient section() {
+    return new SectionClient(groups, MetaSection.LAST_CHECKS, LIMIT);
   }
 }

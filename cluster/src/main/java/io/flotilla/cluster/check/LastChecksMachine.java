@@ -12,8 +12,6 @@ import java.util.TreeMap;
 @Since(CheckEntry.LEVEL)
 public final class LastChecksMachine
     extends RecordStateMachine<LastChecksMachine.LastChecks, LastChecksMachine.NoteCheck, LastCheck> {
-  public static final byte TAG = -8;
-
   private static final long BYTES_PER_GROUP = 512;
 
   @Since(CheckEntry.LEVEL)

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -39,17 +40,23 @@ public record ClientTime(ActorSystem<?> system, RaftClock clock, Executor inAMil
 
   /** Repeats the attempt with a pause in between, and returns the first result that needs no other. A failure ends it too. */
   public <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> attempt, Duration pause, Predicate<T> needsAnother) {
+    return CompletableFuture.completedFuture(attempt).thenCompose(Supplier::get)
+        .thenCompose(first -> repeatFrom(first, _ -> attempt.get(), pause, needsAnother));
+  }
+
+  /** The same after a first result. Each attempt gets the result of the one before. */
+  public <T> CompletionStage<T> repeatFrom(T first, Function<T, CompletionStage<T>> attempt, Duration pause, Predicate<T> needsAnother) {
     CompletableFuture<T> last = new CompletableFuture<>();
-    repeatAfter(CompletableFuture.completedFuture(null), attempt, pause, needsAnother, last);
+    continueAfter(CompletableFuture.completedFuture(first), result -> after(pause).thenCompose(_ -> attempt.apply(result)), needsAnother, last);
     return last;
   }
 
   /** A chain of futures would grow with each attempt. */
-  private <T> void repeatAfter(CompletionStage<Void> start, Supplier<CompletionStage<T>> attempt, Duration pause, Predicate<T> needsAnother,
+  private static <T> void continueAfter(CompletionStage<T> latest, Function<T, CompletionStage<T>> next, Predicate<T> needsAnother,
       CompletableFuture<T> last) {
-    start.thenCompose(_ -> attempt.get()).thenAccept(result -> {
+    latest.thenAccept(result -> {
       if (needsAnother.test(result)) {
-        repeatAfter(after(pause), attempt, pause, needsAnother, last);
+        continueAfter(next.apply(result), next, needsAnother, last);
       } else {
         last.complete(result);
       }

@@ -4,6 +4,7 @@ import io.flotilla.cluster.Background;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,19 +29,17 @@ public final class Rounds<T> extends AbstractMatchingBehavior<Rounds.Command> {
   /** Otherwise frequent elections could delay the work forever. */
   private static final Duration LONGEST_FIRST_PAUSE = Duration.ofMinutes(1);
 
-  private final TimerScheduler<Command> timers;
+  private final RoundTimer<Command> timer;
   private final String what;
   private final Duration pause;
   private final Supplier<CompletionStage<List<T>>> find;
   private final Function<T, CompletionStage<?>> step;
   private final Queue<T> left = new ConcurrentLinkedQueue<>();
-  private boolean isInRound;
-  private boolean isWoken;
 
   private Rounds(ActorContext<Command> context, TimerScheduler<Command> timers, String what, Duration pause,
       Supplier<CompletionStage<List<T>>> find, Function<T, CompletionStage<?>> step) {
     super(context);
-    this.timers = timers;
+    this.timer = new RoundTimer<>(timers, Wake.INSTANCE, this::beginRound);
     this.what = what;
     this.pause = pause;
     this.find = find;
@@ -62,22 +61,14 @@ public final class Rounds<T> extends AbstractMatchingBehavior<Rounds.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Wake _ when isInRound -> isWoken = true;
-      case Wake _ -> beginRound();
+      case Wake _ -> timer.onWake();
       case Next _ when !left.isEmpty() -> await(step.apply(left.remove()));
-      case Next _ when isWoken -> beginRound();
-      case Next _ -> {
-        isInRound = false;
-        timers.startSingleTimer(Wake.INSTANCE, pause);
-      }
+      case Next _ -> timer.onRoundEnded(Optional.of(pause));
     }
     return this;
   }
 
   private void beginRound() {
-    timers.cancelAll();
-    isInRound = true;
-    isWoken = false;
     await(find.get().thenAccept(left::addAll));
   }
 

@@ -1,6 +1,6 @@
 package io.flotilla.cluster.history;
 
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.text.KnownTexts;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * @param complete false before the upgrade to level 3 is finished. Then only the answering node was asked
  */
 public record History(List<Node> nodes, List<Entry> events, boolean complete) {
-  private static final NodeQuestions.Target CHRONICLER = new NodeQuestions.Target(Chronicler.NAME, 3, Duration.ofMillis(500));
+  private static final Target<Chronicler.GetEvents, Chronicler.OfNode> CHRONICLER = Target.since(3, Chronicler.NAME, Duration.ofMillis(500));
   /** Nodes notice the same failure or move at slightly different times. */
   private static final Duration SAME_EVENT = Duration.ofSeconds(10);
 
@@ -35,7 +35,7 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
   /** Another node may answer at an address, if nodes have just moved. */
   public static CompletionStage<History> gather(NodeContext node) {
     boolean asksAll = node.folderLevel() >= CHRONICLER.level();
-    return node.questions().<Chronicler.OfNode>askAll(CHRONICLER, Chronicler.GetEvents::new).thenApply(answers ->
+    return node.questions().askAll(CHRONICLER, Chronicler.GetEvents::new).thenApply(answers ->
         of(answers.keySet().stream().flatMap(id -> answers.get(id).ifAnswered().filter(own -> own.id().equals(id)).stream()).toList(), asksAll));
   }
 

@@ -4,6 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.host.Founding.Decision;
 import io.flotilla.cluster.host.GroupManager.Command;
 import io.flotilla.cluster.host.GroupManager.GetOrigin;
@@ -24,7 +25,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Asks the other initial nodes whether a cluster exists, and founds one if {@link Founding} decides so. */
 final class Founder {
-  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, Duration.ofMillis(500));
+  private static final Target<GetOrigin, Origin> MANAGER = Target.always(GroupManager.NAME, Duration.ofMillis(500));
 
   private final ActorContext<Command> context;
   private final Settings settings;
@@ -52,7 +53,7 @@ final class Founder {
 
   void askOrigins() {
     List<String> others = initialNodes().stream().filter(node -> !node.equals(settings.self().id())).toList();
-    context.pipeToSelf(Asks.gatherById(others, node -> questions.<Origin>ask(node, MANAGER, GetOrigin::new)), (answers, _) -> {
+    context.pipeToSelf(Asks.gatherById(others, node -> questions.ask(node, MANAGER, GetOrigin::new)), (answers, _) -> {
       Map<String, Origin> origins = new TreeMap<>();
       answers.forEach((node, answer) -> answer.ifAnswered().ifPresent(origin -> origins.put(node, origin)));
       return new OriginsReceived(origins);

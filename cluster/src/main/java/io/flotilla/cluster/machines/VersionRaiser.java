@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupKinds;
@@ -52,7 +52,7 @@ public final class VersionRaiser {
   private static final Logger LOG = LoggerFactory.getLogger(VersionRaiser.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(3);
-  private static final NodeQuestions.Target RAISER = new NodeQuestions.Target(NAME, MachineHeader.LEVEL, LIMIT);
+  private static final Target<GetCodeVersion, CodeVersion> RAISER = Target.since(MachineHeader.LEVEL, NAME, LIMIT);
   private static final int UNKNOWN = 0;
 
   private final NodeContext node;
@@ -131,7 +131,7 @@ public final class VersionRaiser {
 
   /** A silent node may return with any code. */
   private CompletionStage<Integer> ask(String member, String machine) {
-    return node.questions().<CodeVersion>ask(member, RAISER, replyTo -> new GetCodeVersion(machine, replyTo))
+    return node.questions().ask(member, RAISER, replyTo -> new GetCodeVersion(machine, replyTo))
         .thenApply(answer -> answer.ifAnswered().map(CodeVersion::version).orElse(UNKNOWN));
   }
 

@@ -3,6 +3,7 @@ package io.flotilla.cluster.metering;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.duty.RoundTimer;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
@@ -45,7 +46,7 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
   /** Leaves the group to its clients between two steps. */
   private static final Duration STEP_PAUSE = Duration.ofMillis(10);
 
-  private final TimerScheduler<Command> timers;
+  private final RoundTimer<Command> timer;
   private final NodeContext node;
   private final QuotaGuard guard;
   private final List<MeteredStore> stores;
@@ -54,18 +55,16 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
   private final Set<String> withoutMeters = new HashSet<>();
   private final Set<String> inStep = new HashSet<>();
   private MeterPlan plan = new MeterPlan(QuotaTable.EMPTY, List.of(), ClusterView.EMPTY);
-  private boolean isInRound;
-  private boolean isWoken;
 
   private Metering(ActorContext<Command> context, TimerScheduler<Command> timers, NodeContext node, long stepBytes) {
     super(context);
     context.setLoggerName(Metering.class);
-    this.timers = timers;
+    this.timer = new RoundTimer<>(timers, Wake.INSTANCE, this::beginRound);
     this.node = node;
     this.guard = node.quotas();
     this.stores = node.meteredStores();
     this.stepBytes = stepBytes;
-    beginRound();
+    timer.onWake();
   }
 
   static Behavior<Command> create(NodeContext node, long stepBytes) {
@@ -75,8 +74,7 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Wake _ when isInRound -> isWoken = true;
-      case Wake _ -> beginRound();
+      case Wake _ -> timer.onWake();
       case TableRead(var table) -> table.ifPresentOrElse(this::readMeters, () -> endRound(true));
       case MetersRead(var table, var byGroup) -> onMetersRead(table, byGroup);
       case StepEnded ended -> onStepEnded(ended);
@@ -87,9 +85,6 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
   // Rounds
 
   private void beginRound() {
-    timers.cancelAll();
-    isInRound = true;
-    isWoken = false;
     pipe(new QuotaClient(node.groups()).read().thenApply(TableRead::new), new TableRead(Optional.empty()));
   }
 
@@ -131,12 +126,7 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
   }
 
   private void endRound(boolean needsAnother) {
-    isInRound = false;
-    if (isWoken) {
-      beginRound();
-    } else if (needsAnother) {
-      timers.startSingleTimer(Wake.INSTANCE, INTERVAL);
-    }
+    timer.onRoundEnded(needsAnother ? Optional.of(INTERVAL) : Optional.empty());
   }
 
   // Steps

@@ -7,8 +7,6 @@ import io.flotilla.raft.machine.meter.Meters;
 /** The quotas as a section of {@code meta}. A command is the next table, and the reply is the table after the command. */
 @Since(Meters.LEVEL)
 public final class QuotaMachine extends RecordStateMachine<QuotaTable, QuotaTable, QuotaTable> {
-  public static final byte TAG = -9;
-
   private static final long QUOTA_BYTES = 1024;
 
   private final Runnable onChange;

@@ -52,7 +52,7 @@ public record QuotaPart(QuotaClient client) implements BackupPart {
 
   @Override
   public CompletionStage<Loaded> load(Load load) {
-    CompletionStage<?> done = client.atLevel(new AdminReply.Done()::now).thenAccept(QuotaPart::requireDone);
+    CompletionStage<?> done = client.checkLevel().thenAccept(QuotaPart::requireDone);
     for (byte[] record : load.records()) {
       done = done.thenCompose(_ -> table()).thenCompose(table -> add(table, PartRefusal.decode(SavedQuota.CODEC, record)));
     }

@@ -6,6 +6,7 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaReport;
 import io.flotilla.cluster.quota.QuotaScope;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class QuotaService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(QuotaMachine.TAG, () -> new QuotaMachine(() -> metering.tell(Metering.Wake.INSTANCE)));
+    return Map.of(MetaSection.QUOTAS.tag(), () -> new QuotaMachine(() -> metering.tell(Metering.Wake.INSTANCE)));
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.flotilla.cluster.node;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.NodeAnswer;
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.HealthProtocol;
@@ -92,8 +92,8 @@ public final class NodeHealth implements ClusterHealth {
     if (nodeId.equals(node.self().id())) {
       return completedFuture(new NodeAnswer.Answered<>(conditions()));
     }
-    NodeQuestions.Target health = new NodeQuestions.Target(HealthProtocol.NAME, HealthProtocol.LEVEL, limit);
-    return node.questions().<Conditions>ask(nodeId, health, GetConditions::new).thenApply(answer -> answer.map(Conditions::conditions));
+    Target<GetConditions, Conditions> health = Target.since(HealthProtocol.LEVEL, HealthProtocol.NAME, limit);
+    return node.questions().ask(nodeId, health, GetConditions::new).thenApply(answer -> answer.map(Conditions::conditions));
   }
 
   /** The same, but a node that the failure detector cannot reach is silent at once. */

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
@@ -11,7 +12,8 @@ import java.util.concurrent.CompletionStage;
 
 /** Asks nodes to quarantine their replicas. Thread-safe. */
 public record Quarantines(NodeQuestions questions) {
-  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, HealthProtocol.LEVEL, Duration.ofSeconds(5));
+  private static final Target<QuarantineReplica, QuarantineOutcome> MANAGER =
+      Target.since(HealthProtocol.LEVEL, GroupManager.NAME, Duration.ofSeconds(5));
 
   /**
    * Stops a replica of any node permanently, and keeps its data. It can be repeated.
@@ -21,7 +23,7 @@ public record Quarantines(NodeQuestions questions) {
    *     in time, or cannot be asked at the cluster's level
    */
   public CompletionStage<Boolean> request(String groupId, PeerId replica, String reason) {
-    return questions.<QuarantineOutcome>ask(replica.node(), MANAGER, replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo))
+    return questions.ask(replica.node(), MANAGER, replyTo -> new QuarantineReplica(groupId, replica, reason, replyTo))
         .thenApply(answer -> answer.ifAnswered().map(QuarantineOutcome::isQuarantined).orElse(false));
   }
 }

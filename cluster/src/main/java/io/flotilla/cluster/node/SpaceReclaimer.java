@@ -117,30 +117,36 @@ public final class SpaceReclaimer {
 
   private CompletionStage<AdminReply> reclaimReplica(String groupId) {
     return this.<ReplicaStatus>ask(groupId, RaftPeer.GetStatus::new).thenCompose(reply -> reply.filter(ReplicaStatus::isRunning)
-        .map(status -> finishReplica(groupId, status.lastIndex(), node.time().nanos()))
+        .map(status -> finishReplica(groupId, status.lastIndex()))
         .orElseGet(() -> unavailable(groupId, "does not run")));
   }
 
-  private CompletionStage<AdminReply> finishReplica(String groupId, long upToIndex, long workedNanos) {
-    return step(groupId, OptionalLong.of(upToIndex)).thenCompose(status -> switch (status) {
-      case DONE -> DONE.now();
-      case NO_ROOM -> noRoom(groupId);
-      case SNAPSHOTS_OFF -> new AdminReply.Conflict(
-          "%s keeps its whole log, because flotilla.raft.snapshot-after-entries is 0".formatted(node.self().id())).now();
-      case NOT_RUNNING -> unavailable(groupId, "does not run");
-      case WORKING -> pause().thenCompose(_ -> finishReplica(groupId, upToIndex, node.time().nanos()));
-      case NEEDS_ENTRY -> node.time().nanos() - workedNanos > ENTRY_LIMIT.toNanos()
-          ? unavailable(groupId, "gets no new entry from a leader")
-          : pause().thenCompose(_ -> finishReplica(groupId, upToIndex, workedNanos));
-    });
+  /** {@code workedNanos} is when the replica last had work. */
+  private record Progress(Status status, long workedNanos) {}
+
+  private CompletionStage<AdminReply> finishReplica(String groupId, long upToIndex) {
+    Function<Progress, CompletionStage<Progress>> next = before -> step(groupId, OptionalLong.of(upToIndex))
+        .thenApply(status -> new Progress(status, status == Status.WORKING ? node.time().nanos() : before.workedNanos));
+    return next.apply(new Progress(Status.WORKING, node.time().nanos()))
+        .thenCompose(first -> node.time().repeatFrom(first, next, ClientTime.RETRY_PAUSE, this::isUnfinished))
+        .thenCompose(last -> switch (last.status) {
+          case DONE -> DONE.now();
+          case NO_ROOM -> noRoom(groupId);
+          case SNAPSHOTS_OFF -> new AdminReply.Conflict(
+              "%s keeps its whole log, because flotilla.raft.snapshot-after-entries is 0".formatted(node.self().id())).now();
+          case NOT_RUNNING -> unavailable(groupId, "does not run");
+          case WORKING, NEEDS_ENTRY -> unavailable(groupId, "gets no new entry from a leader");
+        });
+  }
+
+  private boolean isUnfinished(Progress progress) {
+    return progress.status == Status.WORKING
+        || (progress.status == Status.NEEDS_ENTRY && node.time().nanos() - progress.workedNanos <= ENTRY_LIMIT.toNanos());
   }
 
   private CompletionStage<AdminReply> finishJournal() {
-    return stepOfJournal().thenCompose(step -> switch (step) {
-      case FINISHED -> DONE.now();
-      case UNFINISHED -> finishJournal();
-      case LACKED_ROOM -> noRoom("its logs");
-    });
+    return node.time().repeat(this::stepOfJournal, Duration.ZERO, CompactionStep.UNFINISHED::equals)
+        .thenCompose(last -> last == CompactionStep.FINISHED ? DONE.now() : noRoom("its logs"));
   }
 
   /** Asks the replica for a step, and provides what the replica lacks for the next request. */
@@ -157,7 +163,7 @@ public final class SpaceReclaimer {
 
   /** A replica deletes its log just after it has saved a snapshot, hence the pause. */
   private CompletionStage<CompactionStep> stepOfJournal() {
-    return pause().thenApplyAsync(_ -> {
+    return node.time().after(ClientTime.RETRY_PAUSE).thenApplyAsync(_ -> {
       CompactionStep step = disk.compactJournal();
       if (step == CompactionStep.LACKED_ROOM) {
         disk.releaseReserve();
@@ -182,10 +188,6 @@ public final class SpaceReclaimer {
   private CompletionStage<AdminReply> noRoom(String subject) {
     return new AdminReply.Conflict("%s has too little disk space to rewrite %s; delete more data or other files, and try again"
         .formatted(node.self().id(), subject)).now();
-  }
-
-  private CompletionStage<Void> pause() {
-    return node.time().after(ClientTime.RETRY_PAUSE);
   }
 
   private Executor blocking() {

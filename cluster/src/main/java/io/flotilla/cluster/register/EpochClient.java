@@ -4,12 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.codec.Level;
+import io.flotilla.cluster.registry.SectionClient;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** Reads and advances the epoch in {@code meta}. A result is empty if that group has not answered. Thread-safe. */
@@ -25,25 +23,20 @@ final class EpochClient {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
   private final GroupClient groups;
-  /** The highest level that {@code meta} has reported, or 0. */
-  private final AtomicInteger level = new AtomicInteger();
+  private final SectionClient section;
 
   EpochClient(GroupClient groups) {
     this.groups = groups;
+    this.section = new SectionClient(groups, MetaSection.EPOCH, LIMIT);
   }
 
-  /** Sends nothing to the section at level 1, which lacks it. */
   CompletionStage<Optional<RegisterEpoch>> read() {
-    if (level.get() >= EpochMachine.LEVEL) {
-      return send(GroupRequest.Kind.QUERY, new byte[0]);
-    }
-    return ifAnswered(new LevelClient(groups).read(Registry.META), read -> level.accumulateAndGet(read, Math::max) < EpochMachine.LEVEL
-        ? completedFuture(Optional.of(RegisterEpoch.NONE)) : read());
+    return send(GroupRequest.Kind.QUERY, new byte[0]);
   }
 
   /** The epoch that this node's replica has, which may be outdated. Unlike {@link #read}, this lets the group rest. */
   CompletionStage<Optional<RegisterEpoch>> peek() {
-    return level.get() >= EpochMachine.LEVEL ? send(GroupRequest.Kind.STALE_QUERY, new byte[0]) : read();
+    return send(GroupRequest.Kind.STALE_QUERY, new byte[0]);
   }
 
   /** Whether this node's replica has other data voters than these acceptors. This lets the group rest too. */
@@ -53,7 +46,7 @@ final class EpochClient {
   }
 
   boolean isLevelTooLow() {
-    return level.get() == Level.FIRST;
+    return section.isLevelTooLow();
   }
 
   /** The first request creates the first epoch. So a cluster that uses no registers never sweeps, and no drain waits. */
@@ -88,7 +81,8 @@ final class EpochClient {
   }
 
   private CompletionStage<Optional<RegisterEpoch>> send(GroupRequest.Kind kind, byte[] payload) {
-    return new MetaSection(groups, EpochMachine.TAG, LIMIT).send(kind, payload).thenApply(reply -> reply.flatMap(EpochClient::decode));
+    return section.send(kind, payload, EpochClient::decode)
+        .thenApply(reply -> reply.orBelowLevel(Optional.of(RegisterEpoch.NONE)).flatMap(epoch -> epoch));
   }
 
   private static Optional<RegisterEpoch> decode(byte[] result) {

@@ -8,7 +8,6 @@ import io.flotilla.raft.machine.RecordStateMachine;
 /** The registers' epoch as a section of {@code meta}. Each reply is the epoch after the command. */
 @Since(EpochMachine.LEVEL)
 public final class EpochMachine extends RecordStateMachine<RegisterEpoch, EpochMachine.Command, RegisterEpoch> {
-  public static final byte TAG = -5;
   static final int LEVEL = 2;
   private static final long NODE_BYTES = 256;
 

@@ -4,6 +4,7 @@ import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.DrainCheck;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class RegisterService implements Service {
 
   public RegisterService(NodeContext node, Duration requestLimit, RegisterEvents events, RegisterLimits limits) {
     acceptors = new Acceptors(node.time(), node.directory(), node.actors(), node.groups(),
-        () -> node.folderLevel() >= EpochMachine.LEVEL);
+        () -> MetaSection.EPOCH.existsAt(node.folderLevel()));
     client = new ProposerClient(acceptors,
         node.spawnOnLoops(ProposerActor.create(acceptors, node.newRandom(), events), "register-proposer"), requestLimit);
     if (!node.isWitness()) {
@@ -44,7 +45,7 @@ public final class RegisterService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(EpochMachine.TAG, EpochMachine::new);
+    return Map.of(MetaSection.EPOCH.tag(), EpochMachine::new);
   }
 
   @Override

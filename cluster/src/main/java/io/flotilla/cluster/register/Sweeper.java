@@ -2,6 +2,7 @@ package io.flotilla.cluster.register;
 
 import io.flotilla.cluster.duty.Rounds;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ final class Sweeper {
   }
 
   private CompletionStage<?> maybeSweep() {
-    return node.folderLevel() < EpochMachine.LEVEL ? CompletableFuture.completedFuture(null)
+    return !MetaSection.EPOCH.existsAt(node.folderLevel()) ? CompletableFuture.completedFuture(null)
         : sweeps.create(this::onStuck).maybeRun().thenAccept(swept -> swept.ifPresent(this::onSwept));
   }
 

@@ -1,18 +1,23 @@
 package io.flotilla.cluster.registry;
 
-import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.GroupReply;
-import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.raft.machine.SectionedStateMachine;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+/** The state machines that share the log of {@code meta} with the registry. A tag is stored, so it never changes. */
+public enum MetaSection {
+  JOBS(-2, 1), ACCESS(-3, 1), S3_SECRETS(-4, 2), EPOCH(-5, 2), BACKUP_NOTES(-6, 3), PARTIAL_BACKUP(-7, 4), LAST_CHECKS(-8, 5), QUOTAS(-9, 6);
 
-/** Sends requests to one section of {@code meta}. Check the level first: below the section's, the registry would get them. */
-public record MetaSection(GroupClient groups, byte tag, Duration limit) {
-  /** Empty if {@code meta} does not answer in time. A command may then have been applied. */
-  public CompletionStage<Optional<byte[]>> send(GroupRequest.Kind kind, byte[] payload) {
-    return groups.send(new GroupRequest(Registry.META, kind, SectionedStateMachine.tagged(tag, payload), limit, true))
-        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? Optional.of(result) : Optional.empty());
+  private final byte tag;
+  /** That of its machine's {@code Since}. */
+  final int level;
+
+  MetaSection(int tag, int level) {
+    this.tag = (byte) tag;
+    this.level = level;
+  }
+
+  public byte tag() {
+    return tag;
+  }
+
+  public boolean existsAt(int clusterLevel) {
+    return clusterLevel >= level;
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.cluster.top;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.throttle.Waits;
 import io.flotilla.cluster.top.TopProtocol.Busiest;
@@ -34,8 +35,8 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
     List<Usage> rows, List<Waits> throttled) {
   /** Longer than that of other surveys, because the overloaded nodes matter most. */
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
-  private static final NodeQuestions.Target TRAFFIC = new NodeQuestions.Target(TopProtocol.NAME, TopProtocol.THROTTLED_LEVEL, ASK_LIMIT);
-  private static final NodeQuestions.Target BUSIEST = new NodeQuestions.Target(TopProtocol.NAME, TopProtocol.LEVEL, ASK_LIMIT);
+  private static final Target<GetTraffic, Traffic> TRAFFIC = Target.since(TopProtocol.THROTTLED_LEVEL, TopProtocol.NAME, ASK_LIMIT);
+  private static final Target<GetBusiest, Busiest> BUSIEST = Target.since(TopProtocol.LEVEL, TopProtocol.NAME, ASK_LIMIT);
 
   /** From now on, the node answers surveys. Call this while the node starts. */
   public static void serve(NodeContext node) {
@@ -61,8 +62,8 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
   }
 
   private static CompletionStage<NodeAnswer<Traffic>> ask(NodeQuestions questions, String id, Ranking ranking) {
-    return questions.<Traffic>ask(id, TRAFFIC, replyTo -> new GetTraffic(ranking, replyTo)).thenCompose(answer -> answer instanceof NodeAnswer.TooOld
-        ? questions.<Busiest>ask(id, BUSIEST, replyTo -> new GetBusiest(ranking, replyTo))
+    return questions.ask(id, TRAFFIC, replyTo -> new GetTraffic(ranking, replyTo)).thenCompose(answer -> answer instanceof NodeAnswer.TooOld
+        ? questions.ask(id, BUSIEST, replyTo -> new GetBusiest(ranking, replyTo))
             .thenApply(busiest -> busiest.map(only -> new Traffic(only, List.of())))
         : CompletableFuture.completedFuture(answer));
   }

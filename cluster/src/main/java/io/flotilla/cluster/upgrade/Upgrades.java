@@ -3,6 +3,7 @@ package io.flotilla.cluster.upgrade;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
@@ -36,8 +37,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public final class Upgrades implements UpgradeAdmin {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
-  private static final NodeQuestions.Target UPGRADER = new NodeQuestions.Target(Upgrader.NAME, ASK_LIMIT);
-  private static final NodeQuestions.Target MANAGER = new NodeQuestions.Target(GroupManager.NAME, ASK_LIMIT);
+  private static final Target<Upgrader.Command, NodeVersion> UPGRADER = Target.always(Upgrader.NAME, ASK_LIMIT);
+  private static final Target<GroupManager.GetOrigin, GroupManager.Origin> MANAGER = Target.always(GroupManager.NAME, ASK_LIMIT);
   /** The steps start again if the registry changes meanwhile, as it does while replicas or shards move. */
   private static final int MAX_ATTEMPTS = 20;
 
@@ -135,13 +136,13 @@ public final class Upgrades implements UpgradeAdmin {
   /** A program of level 1 drops the question for its version, but it answers the one for its origin. */
   private CompletionStage<Optional<NodeVersion>> versionOf(String node) {
     CompletionStage<Boolean> runs =
-        questions.<GroupManager.Origin>ask(node, MANAGER, GroupManager.GetOrigin::new).thenApply(NodeAnswer.Answered.class::isInstance);
+        questions.ask(node, MANAGER, GroupManager.GetOrigin::new).thenApply(NodeAnswer.Answered.class::isInstance);
     return ask(node, Upgrader.GetVersion::new).thenCombine(runs,
         (version, isRunning) -> version.or(() -> isRunning ? Optional.of(NodeVersion.ofFirstLevel(node)) : Optional.empty()));
   }
 
   /** Another node may answer at the address, if nodes have just moved. */
-  private CompletionStage<Optional<NodeVersion>> ask(String node, Function<ActorRef<NodeVersion>, Object> question) {
+  private CompletionStage<Optional<NodeVersion>> ask(String node, Function<ActorRef<NodeVersion>, Upgrader.Command> question) {
     return questions.ask(node, UPGRADER, question).thenApply(answer -> answer.ifAnswered().filter(version -> version.node().equals(node)));
   }
 }

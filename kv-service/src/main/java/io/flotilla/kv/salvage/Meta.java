@@ -2,6 +2,7 @@ package io.flotilla.kv.salvage;
 
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.raft.actor.WitnessMachine;
@@ -20,7 +21,7 @@ public record Meta(Election election, Registry registry, AccessList access) {
     Map<Byte, StateMachine> sections = new TreeMap<>();
     // A backup lacks the other sections, such as the jobs, so their commands are skipped.
     IntStream.rangeClosed(-Byte.MAX_VALUE, -1).forEach(tag -> sections.put((byte) tag, new WitnessMachine()));
-    sections.put(AccessStateMachine.TAG, access);
+    sections.put(MetaSection.ACCESS.tag(), access);
     election.winner().replay(new SectionedStateMachine(registry, sections), _ -> { });
     byte[] any = RegistryStateMachine.newerThan(-1); // Both machines take the number of the state that the reader has.
     return new Meta(election,

@@ -1,6 +1,7 @@
 package io.flotilla.kv.salvage;
 
 import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
@@ -36,7 +37,7 @@ final class Groups {
   private static final SortedSet<String> VOTERS = new TreeSet<>(List.of("n1"));
 
   final Journal meta = new Journal(new GroupId(Registry.META, 0),
-      new SectionedStateMachine(new RegistryStateMachine(), Map.of(AccessStateMachine.TAG, new AccessStateMachine())));
+      new SectionedStateMachine(new RegistryStateMachine(), Map.of(MetaSection.ACCESS.tag(), new AccessStateMachine())));
   /** Also those that were removed. */
   private final NavigableMap<GroupId, Journal> groups = new TreeMap<>();
   private long writes;

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.actor;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobPlanner;
@@ -24,7 +25,7 @@ public final class JobService implements Service {
   /** The name of the coordinator's actor on every node. */
   public static final String COORDINATOR = "mapreduce-coordinator";
   /** The sections of {@code meta}, which every node must have even if it runs no jobs. */
-  public static final Map<Byte, Supplier<StateMachine>> SECTIONS = Map.of(JobsStateMachine.TAG, JobsStateMachine::new);
+  public static final Map<Byte, Supplier<StateMachine>> SECTIONS = Map.of(MetaSection.JOBS.tag(), JobsStateMachine::new);
 
   /**
    * The parts that use files, and that the simulation replaces.

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.actor;
 
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.mapreduce.scheduler.JobCommand;
 import io.flotilla.mapreduce.scheduler.JobRecord;
@@ -13,9 +14,6 @@ import java.util.TreeMap;
 
 /** The job registry as a replicated state machine. It is one section of the group {@code meta}. */
 public final class JobsStateMachine extends RecordStateMachine<JobRegistry, JobCommand, LogReply> {
-  /** Marks the commands and queries of this section. */
-  public static final byte TAG = -2;
-
   /** Approximate sizes in memory. */
   private static final long JOB_BYTES = 4096;
   private static final long TASK_BYTES = 512;
@@ -26,12 +24,12 @@ public final class JobsStateMachine extends RecordStateMachine<JobRegistry, JobC
 
   /** A command for the log of the group. */
   public static byte[] command(JobCommand command) {
-    return SectionedStateMachine.tagged(TAG, JobCommand.CODEC.encode(command));
+    return SectionedStateMachine.tagged(MetaSection.JOBS.tag(), JobCommand.CODEC.encode(command));
   }
 
   /** The query that returns the whole job registry. */
   public static byte[] query() {
-    return new byte[] {TAG};
+    return new byte[] {MetaSection.JOBS.tag()};
   }
 
   @Override

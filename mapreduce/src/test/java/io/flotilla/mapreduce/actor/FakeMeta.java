@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.actor;
 
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
@@ -19,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** A fake group {@code meta} with a single log. The test chooses the node whose replica leads. */
 final class FakeMeta {
   private final SectionedStateMachine machine =
-      new SectionedStateMachine(new JobsStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine()));
+      new SectionedStateMachine(new JobsStateMachine(), Map.of(MetaSection.JOBS.tag(), new JobsStateMachine()));
   private volatile String leader = "";
   private volatile boolean silent;
 

@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper;
 
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.codec.Since;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the nodes for their ZooKeeper ports, which the registry does not store. Needs no majority. Thread-safe. */
 public final class PortDirectory {
-  private static final NodeQuestions.Target DIRECTORY = new NodeQuestions.Target("zookeeper-port-directory", Duration.ofSeconds(1));
+  private static final Target<GetPort, OfNode> DIRECTORY = Target.always("zookeeper-port-directory", Duration.ofSeconds(1));
 
   @Since(2)
   public record GetPort(ActorRef<OfNode> replyTo) {}
@@ -43,7 +43,7 @@ public final class PortDirectory {
 
   /** All nodes that this node knows, ordered by id. Another node may answer at an address, if nodes have just moved. */
   public CompletionStage<List<OfNode>> askAll() {
-    return node.questions().<OfNode>askAll(DIRECTORY, GetPort::new).thenApply(answers -> answers.keySet().stream()
+    return node.questions().askAll(DIRECTORY, GetPort::new).thenApply(answers -> answers.keySet().stream()
         .map(id -> answers.get(id).ifAnswered().filter(port -> port.id().equals(id)).orElse(new OfNode(id, false, Optional.empty()))).toList());
   }
 }

@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper;
 
-import io.flotilla.cluster.NodeQuestions;
+import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.codec.Since;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the nodes for the clients of sessions, which the tree does not store. Thread-safe. */
 public final class SessionDirectory {
-  private static final NodeQuestions.Target DIRECTORY = new NodeQuestions.Target("zookeeper-session-directory", 5, Duration.ofSeconds(1));
+  private static final Target<FindClients, FoundClients> DIRECTORY = Target.since(5, "zookeeper-session-directory", Duration.ofSeconds(1));
 
   @Since(5)
   public record FindClients(List<Long> sessionIds, ActorRef<FoundClients> replyTo) {
@@ -57,7 +57,7 @@ public final class SessionDirectory {
    */
   public CompletionStage<Map<Long, SessionClient>> find(List<Long> sessionIds) {
     BinaryOperator<SessionClient> newer = BinaryOperator.maxBy(Comparator.comparingLong(SessionClient::epoch));
-    return node.questions().<FoundClients>askAll(DIRECTORY, replyTo -> new FindClients(sessionIds, replyTo))
+    return node.questions().askAll(DIRECTORY, replyTo -> new FindClients(sessionIds, replyTo))
         .thenApply(answers -> answers.values().stream().flatMap(answer -> answer.ifAnswered().stream()).flatMap(found -> found.clients().stream())
             .collect(Collectors.toMap(SessionClient::sessionId, client -> client, newer)));
   }

@@ -1,7 +1,6 @@
 package io.flotilla.simulation.theatre;
 
-import io.flotilla.cluster.access.AccessStateMachine;
-import io.flotilla.cluster.check.LastChecksMachine;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.codec.MalformedException;
@@ -12,7 +11,6 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
-import io.flotilla.mapreduce.actor.JobsStateMachine;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
@@ -27,7 +25,7 @@ import java.util.stream.Collectors;
 final class Payloads {
   /** By the first byte of a payload. */
   private static final Map<Byte, String> SECTIONS = Map.of(LevelProtocol.query()[0], "the group's level",
-      JobsStateMachine.TAG, "the jobs", AccessStateMachine.TAG, "the access list", LastChecksMachine.TAG, "the last checks");
+      MetaSection.JOBS.tag(), "the jobs", MetaSection.ACCESS.tag(), "the access list", MetaSection.LAST_CHECKS.tag(), "the last checks");
 
   private Payloads() {}
 

@@ -2,10 +2,10 @@ package io.flotilla.simulation.scenario.restore;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.check.CheckReply;
 import io.flotilla.cluster.check.CheckVerdict;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.etcd.gateway.EtcdGroup;
@@ -70,7 +70,7 @@ public final class ChangedValues {
   private void playInMemory() {
     changeRecords(0);
     change(TreeClient.GROUP, "znodes", shelves.tree().put(), 0);
-    change(Registry.META, "section " + AccessStateMachine.TAG, shelves.names().put(), 0);
+    change(Registry.META, "section " + MetaSection.ACCESS.tag(), shelves.names().put(), 0);
   }
 
   private void playOnDisk() {
