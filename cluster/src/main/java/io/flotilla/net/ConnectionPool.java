@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory for the connections, watchers and watches of all client ports of a node. Each {@link Quota} has a minimum, and
- * the rest goes to the quota that asks first. Create all quotas before a port opens, so that each gets its minimum.
+ * The memory for the connections, watchers and watches of all client ports of a node. Each {@link Allowance} has a minimum, and
+ * the rest goes to the allowance that asks first. Create all allowances before a port opens, so that each gets its minimum.
  * Thread-safe.
  */
 public final class ConnectionPool {
-  /** The minimum of each quota is this fraction of the pool (1/32). */
+  /** The minimum of each allowance is this fraction of the pool (1/32). */
   public static final int MINIMUM_FRACTION = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionPool.class);
@@ -40,7 +40,7 @@ public final class ConnectionPool {
     this.free = size;
   }
 
-  /** What any quota can take now, beyond its minimum. */
+  /** What any allowance can take now, beyond its minimum. */
   public synchronized Memory free() {
     return free.atLeast(Memory.NONE);
   }
@@ -58,12 +58,12 @@ public final class ConnectionPool {
   }
 
   /** For things that need no file. */
-  public Quota newQuota(Claim claim) {
-    return newQuota(claim, Integer.MAX_VALUE);
+  public Allowance newAllowance(Claim claim) {
+    return newAllowance(claim, Integer.MAX_VALUE);
   }
 
   /** For things that each need one of so many open files. */
-  public Quota newQuota(Claim claim, int maxFiles) {
+  public Allowance newAllowance(Claim claim, int maxFiles) {
     boolean isNotable = claim.explicit.isPresent() || maxFiles < AMPLE_FILES;
     if (isNotable && wantedBy(claim) > maxFiles) {
       LOG.atLevel(OpenFiles.severityOfShortage(claim.explicit.isEmpty(), maxFiles))
@@ -73,7 +73,7 @@ public final class ConnectionPool {
     return new Pooled(claim, max);
   }
 
-  private final class Pooled implements Quota {
+  private final class Pooled implements Allowance {
     private final Memory each;
     /** An explicit limit applies even if the pool is empty. */
     private final boolean mayOverdraw;

@@ -1,50 +1,28 @@
 package io.flotilla.traffic;
 
 import io.flotilla.traffic.Usage.Dimension;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The traffic of one port in the last 50 to 60 seconds, in slices of ten seconds. Thread-safe. */
+/** The traffic of one port in the last 50 to 60 seconds. Thread-safe. */
 final class RecentUsage {
-  private static final long SLICE_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final int SLICES = 6;
-
   private final ClientPort port;
-  private final Deque<Slice> slices = new ArrayDeque<>();
+  private final LastMinute<Slice> minute = new LastMinute<>(Slice::new);
 
   RecentUsage(ClientPort port) {
     this.port = port;
   }
 
-  /** The time that the rows cover. */
-  static Duration window(long uptimeNanos) {
-    return Duration.ofNanos(Math.min(uptimeNanos, (SLICES - 1) * SLICE_NANOS + uptimeNanos % SLICE_NANOS));
-  }
-
   synchronized void add(ServedRequest request, long uptimeNanos) {
-    long number = uptimeNanos / SLICE_NANOS;
-    if (slices.isEmpty() || slices.getLast().number < number) {
-      expire(number);
-      slices.addLast(new Slice(number));
-    }
-    slices.getLast().add(request);
+    minute.sliceAt(uptimeNanos).add(request);
   }
 
   /** A name has one row for each slice that has counted it. */
   synchronized List<Usage> rows(long uptimeNanos) {
-    expire(uptimeNanos / SLICE_NANOS);
-    return slices.stream().flatMap(slice -> slice.rows(port)).toList();
-  }
-
-  private void expire(long currentNumber) {
-    slices.removeIf(slice -> slice.number <= currentNumber - SLICES);
+    return minute.slices(uptimeNanos).flatMap(slice -> slice.rows(port)).toList();
   }
 
   private static final class Slice {
-    final long number;
     private final HeavyHitters users = new HeavyHitters();
     private final HeavyHitters addresses = new HeavyHitters();
     private final HeavyHitters connections = new HeavyHitters();
@@ -52,10 +30,6 @@ final class RecentUsage {
     private final HeavyHitters longPrefixes = new HeavyHitters();
     private long totalRequests;
     private long totalBytes;
-
-    Slice(long number) {
-      this.number = number;
-    }
 
     void add(ServedRequest request) {
       long requests = request.kind() == ServedRequest.Kind.STREAMED ? 0 : 1;

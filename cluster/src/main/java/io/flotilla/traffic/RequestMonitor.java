@@ -84,6 +84,6 @@ public final class RequestMonitor implements RequestListener {
   public Report lastMinute() {
     long nowNanos = uptimeNanos.getAsLong();
     List<Usage> rows = usage.values().stream().flatMap(port -> port.rows(nowNanos).stream()).toList();
-    return new Report(RecentUsage.window(nowNanos), Usage.sum(rows));
+    return new Report(LastMinute.window(nowNanos), Usage.sum(rows));
   }
 }

@@ -13,8 +13,8 @@ class ConnectionPoolTest {
   private static final Memory ONE = new Memory(1, 0);
 
   private final ConnectionPool pool = new ConnectionPool(new Memory(320, 640));
-  private final Quota first = pool.newQuota(auto(ONE));
-  private final Quota second = pool.newQuota(auto(ONE));
+  private final Allowance first = pool.newAllowance(auto(ONE));
+  private final Allowance second = pool.newAllowance(auto(ONE));
 
   private static ConnectionPool.Claim auto(Memory each) {
     return new ConnectionPool.Claim("a setting", OptionalInt.empty(), each);
@@ -43,13 +43,13 @@ class ConnectionPoolTest {
 
   @Test
   void directMemoryAndOpenFilesLimitAQuotaToo() {
-    assertThat(pool.newQuota(auto(new Memory(1, 10))).holdUpTo(1000)).isEqualTo(64);
-    assertThat(pool.newQuota(auto(ONE), 3).holdUpTo(1000)).isEqualTo(3);
+    assertThat(pool.newAllowance(auto(new Memory(1, 10))).holdUpTo(1000)).isEqualTo(64);
+    assertThat(pool.newAllowance(auto(ONE), 3).holdUpTo(1000)).isEqualTo(3);
   }
 
   @Test
   void anExplicitLimitIsNeverLoweredButWhatItHoldsCounts() {
-    Quota explicit = pool.newQuota(new ConnectionPool.Claim("a setting", OptionalInt.of(500), ONE));
+    Allowance explicit = pool.newAllowance(new ConnectionPool.Claim("a setting", OptionalInt.of(500), ONE));
 
     assertThat(first.limit()).isEqualTo(300);
     assertThat(explicit.holdUpTo(100)).isEqualTo(100);

@@ -1,9 +1,9 @@
 package io.flotilla.http;
 
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionPool;
 import io.flotilla.net.ConnectionPool.Claim;
 import io.flotilla.net.Memory;
-import io.flotilla.net.Quota;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.settings.SettingsReader;
@@ -16,7 +16,7 @@ import io.flotilla.settings.SettingsReader;
  * @param maxFiles for both together
  * @param spare connections beyond those, which have sent no request yet, serve one probe, or are about to get a 503
  */
-public record ConnectionBudget(Quota served, Quota watchers, int maxFiles, int spare) {
+public record ConnectionBudget(Allowance served, Allowance watchers, int maxFiles, int spare) {
   public static final String MAX_CONNECTIONS = "flotilla.http.max-connections";
 
   /** The unread metrics of the probes at a full port. */
@@ -39,7 +39,7 @@ public record ConnectionBudget(Quota served, Quota watchers, int maxFiles, int s
         Math.min(MAX_SPARE, share / SPARE_PART));
     int files = share - spare;
     int keptFiles = Math.min(pool.wantedBy(served), filesKeptFromWatchers(served, watchers, files));
-    return new ConnectionBudget(pool.newQuota(served, files), pool.newQuota(watchers, files - keptFiles), files, spare);
+    return new ConnectionBudget(pool.newAllowance(served, files), pool.newAllowance(watchers, files - keptFiles), files, spare);
   }
 
   /** Watchers stay for hours, so they must leave files for other requests: half, unless an explicit limit fits. */

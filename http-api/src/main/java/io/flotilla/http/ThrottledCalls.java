@@ -80,14 +80,7 @@ public final class ThrottledCalls {
       }
       return withinTimeLeft(ticket, kind.isWrite() ? LATE_WRITE : REFUSED, work.get());
     };
-    Executor thread = kind == Kind.LARGE_WRITE ? workers : connection.thread();
-    return (ticket.isQueued() ? ticket.turn().thenComposeAsync(inTurn, thread) : ticket.turn().thenCompose(inTurn))
-        .whenComplete((result, failure) -> {
-          if (failure == null) {
-            measure.accept(ticket, result);
-          }
-          ticket.close();
-        });
+    return ticket.serve(kind == Kind.LARGE_WRITE ? workers : connection.thread(), inTurn, measure);
   }
 
   /** The store's own timeout begins only after the wait. */

@@ -2,9 +2,9 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionPool;
 import io.flotilla.net.Memory;
-import io.flotilla.net.Quota;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -14,8 +14,8 @@ class PlacesTest {
   private final ConnectionPool pool = new ConnectionPool(new Memory(64, 0));
   private int open;
 
-  private Quota pooled() {
-    return pool.newQuota(new ConnectionPool.Claim("a setting", OptionalInt.empty(), new Memory(1, 0)));
+  private Allowance pooled() {
+    return pool.newAllowance(new ConnectionPool.Claim("a setting", OptionalInt.empty(), new Memory(1, 0)));
   }
 
   private boolean connect(Places places) {
@@ -30,7 +30,7 @@ class PlacesTest {
 
   @Test
   void aSuccessorUsesASpareFileUntilTheDisplacedConnectionHasClosed() {
-    Places places = new Places(new ConnectionBudget(new Quota.Fixed(1), pooled(), 1, SPARE));
+    Places places = new Places(new ConnectionBudget(new Allowance.Fixed(1), pooled(), 1, SPARE));
     assertThat(places.admit()).isTrue();
     places.admitAsSuccessor();
     assertThat(places.roomFor(2)).isEqualTo(1 + SPARE);
@@ -40,7 +40,7 @@ class PlacesTest {
 
   @Test
   void connectionsThatStayAfterTheirLongPollsKeepTheirMemoryAndTakeNoSparePlaces() {
-    Places places = new Places(new ConnectionBudget(new Quota.Fixed(1), pooled(), 100, SPARE));
+    Places places = new Places(new ConnectionBudget(new Allowance.Fixed(1), pooled(), 100, SPARE));
     watch(places, 10);
 
     for (int poll = 0; poll < 10; poll++) {

@@ -3,7 +3,7 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +20,7 @@ class WatchersTest {
     public void close() {}
   };
 
-  private final Watchers watchers = new Watchers(new Places(new ConnectionBudget(new Quota.Fixed(1), new Quota.Fixed(1), 2, 0)));
+  private final Watchers watchers = new Watchers(new Places(new ConnectionBudget(new Allowance.Fixed(1), new Allowance.Fixed(1), 2, 0)));
 
   @Test
   void aStreamCountsBeforeItStartsAndUntilItIsClosed() {
@@ -33,7 +33,7 @@ class WatchersTest {
 
   @Test
   void anotherUserDisplacesOneOfTwoLongPolls() {
-    Watchers two = new Watchers(new Places(new ConnectionBudget(new Quota.Fixed(1), new Quota.Fixed(2), 3, 0)));
+    Watchers two = new Watchers(new Places(new ConnectionBudget(new Allowance.Fixed(1), new Allowance.Fixed(2), 3, 0)));
     FakeConnection newest = new FakeConnection("alice");
     CompletionStage<String> kept = two.await(new FakeConnection("alice"), CompletableFuture::new, "ended");
     CompletionStage<String> lost = two.await(newest, CompletableFuture::new, "ended");

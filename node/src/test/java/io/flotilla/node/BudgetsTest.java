@@ -12,8 +12,8 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.HttpSettings;
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionPool;
-import io.flotilla.net.Quota;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
@@ -118,13 +118,13 @@ class BudgetsTest {
           node.hasEtcd() ? Optional.of(EtcdFrontend.checked(config, limits, pool)) : Optional.empty());
     }
 
-    List<Quota> connections() {
+    List<Allowance> connections() {
       return Stream.of(Optional.of(http.connections().served()), s3.map(S3Settings::connections),
           etcd.map(on -> on.port().connections()), zooKeeper.map(on -> on.port().connections())).flatMap(Optional::stream).toList();
     }
 
-    List<Quota> quotas() {
-      List<Quota> all = new ArrayList<>(connections());
+    List<Allowance> allowances() {
+      List<Allowance> all = new ArrayList<>(connections());
       etcd.ifPresent(on -> all.add(on.gateway().watchers()));
       zooKeeper.ifPresent(on -> all.add(on.gateway().watches()));
       all.add(http.connections().watchers());
@@ -132,8 +132,8 @@ class BudgetsTest {
     }
   }
 
-  private static int fill(Quota quota) {
-    return quota.holdUpTo(Integer.MAX_VALUE);
+  private static int fill(Allowance allowance) {
+    return allowance.holdUpTo(Integer.MAX_VALUE);
   }
 
   @ParameterizedTest
@@ -142,8 +142,8 @@ class BudgetsTest {
     Config config = node.config();
     ProcessLimits limits = node.limits().withFileStore(node.hasFiles());
     Ports ports = Ports.of(node, config);
-    for (Quota first : ports.quotas()) {
-      ports.quotas().forEach(quota -> quota.holdUpTo(0));
+    for (Allowance first : ports.allowances()) {
+      ports.allowances().forEach(allowance -> allowance.holdUpTo(0));
       fill(first);
       Sum sum = new Sum(node.hasTls());
 
@@ -222,20 +222,20 @@ class BudgetsTest {
   void withTlsAndTheDefaultHeapAnyOneOfAllPortsHasRoomFor500Connections() {
     Node node = usualNode(512, true, true);
 
-    assertThat(Ports.of(node, node.config()).connections()).map(Quota::limit).hasSize(4).allMatch(limit -> limit >= 500);
+    assertThat(Ports.of(node, node.config()).connections()).map(Allowance::limit).hasSize(4).allMatch(limit -> limit >= 500);
   }
 
   @ParameterizedTest
   @CsvSource({"512, false, false", "512, false, true", "512, true, false", "512, true, true", "2048, true, false", "2048, true, true"})
   void theManualStatesTheLimits(long heapMib, boolean hasAllPorts, boolean hasTls) throws IOException {
     Node node = usualNode(heapMib, hasAllPorts, hasTls);
-    List<Quota> quotas = Ports.of(node, node.config()).quotas();
+    List<Allowance> allowances = Ports.of(node, node.config()).allowances();
     StringBuilder row = new StringBuilder("| %s MiB | %s%s |".formatted(count(heapMib), hasAllPorts ? "all" : "REST", hasTls ? ", TLS" : ""));
-    for (Quota quota : quotas.subList(0, quotas.size() - 1)) { // REST's watchers have the figures of its connections.
-      quotas.forEach(any -> any.holdUpTo(0));
-      int most = quota.limit();
-      quotas.stream().filter(other -> !other.equals(quota)).forEach(BudgetsTest::fill);
-      row.append(" %s to %s |".formatted(count(quota.limit()), count(most)));
+    for (Allowance allowance : allowances.subList(0, allowances.size() - 1)) { // REST's watchers have the figures of its connections.
+      allowances.forEach(any -> any.holdUpTo(0));
+      int most = allowance.limit();
+      allowances.stream().filter(other -> !other.equals(allowance)).forEach(BudgetsTest::fill);
+      row.append(" %s to %s |".formatted(count(allowance.limit()), count(most)));
     }
 
     assertThat(Files.readAllLines(Path.of("../docs/connections.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*")))

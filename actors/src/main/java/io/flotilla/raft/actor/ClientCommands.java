@@ -11,19 +11,19 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Takes the commands of a replica's clients, and knows who waits for each entry. {@link Admission} and {@link HeldRefusals} refuse
+ * Takes the commands of a replica's clients, and knows who waits for each entry. {@link CommandFilter} and {@link HeldRefusals} refuse
  * commands. {@link WaitingProposals} has those that a leader answers, and {@link EarlyAnswers} those of a follower. Not thread-safe.
  */
-record ClientCommands(Admission admission, HeldRefusals heldRefusals, WaitingProposals proposals, EarlyAnswers earlyAnswers) {
+record ClientCommands(CommandFilter filter, HeldRefusals heldRefusals, WaitingProposals proposals, EarlyAnswers earlyAnswers) {
   static ClientCommands of(ReplicaSpec replica, NodeBudget.Share budget) {
-    Admission admission = new Admission(replica, budget);
-    return new ClientCommands(admission, new HeldRefusals(admission), new WaitingProposals(), new EarlyAnswers());
+    CommandFilter filter = new CommandFilter(replica, budget);
+    return new ClientCommands(filter, new HeldRefusals(filter), new WaitingProposals(), new EarlyAnswers());
   }
 
   /** The proposal for the core, unless the command is refused. */
   Optional<Input.Proposal> admit(RaftState state, long stateBytes, Request.Propose propose, Optional<Input.Origin> origin,
       ActorRef<Replies> replyTo, ReplyBatches refusals) {
-    Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateBytes, inFlightBytes());
+    Optional<Reply> refusal = filter.maybeRefuse(state, propose, stateBytes, inFlightBytes());
     if (refusal.isPresent()) {
       heldRefusals.maybeHold(state, propose, refusal.get(), replyTo).ifPresent(reply -> refusals.add(replyTo, reply));
       return Optional.empty();
@@ -42,7 +42,7 @@ record ClientCommands(Admission admission, HeldRefusals heldRefusals, WaitingPro
   }
 
   void onProgressed(StateMachineActor.Progressed progressed) {
-    admission.use(progressed.check());
+    filter.use(progressed.check());
     heldRefusals.onApplied(progressed.lastApplied());
     proposals.onApplied(progressed.lastApplied());
   }

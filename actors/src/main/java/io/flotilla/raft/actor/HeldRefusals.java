@@ -21,15 +21,15 @@ final class HeldRefusals {
 
   private static final long MAX_BYTES = 1 << 20;
 
-  private final Admission admission;
+  private final CommandFilter filter;
   private final Deque<Held> held = new ArrayDeque<>();
   private long heldBytes;
 
-  HeldRefusals(Admission admission) {
-    this.admission = admission;
+  HeldRefusals(CommandFilter filter) {
+    this.filter = filter;
   }
 
-  /** Takes any refusal of {@link Admission}. Returns the reply to send now, unless it must wait. */
+  /** Takes any refusal of {@link CommandFilter}. Returns the reply to send now, unless it must wait. */
   Optional<Reply> maybeHold(RaftState state, Request.Propose propose, Reply refusal, ActorRef<Replies> replyTo) {
     if (!RaftClientProtocol.isRefusedByCheck(refusal) || !(state.role() instanceof Role.Leader leader)) {
       return Optional.of(refusal);
@@ -49,7 +49,7 @@ final class HeldRefusals {
   /** Checks the commands again. The sender repeats one that passes now. */
   void onApplied(long lastApplied) {
     while (!held.isEmpty() && held.getFirst().awaitedIndex <= lastApplied) {
-      answerFirst(admission.maybeRefuseMalformed(held.getFirst().propose));
+      answerFirst(filter.maybeRefuseMalformed(held.getFirst().propose));
     }
   }
 

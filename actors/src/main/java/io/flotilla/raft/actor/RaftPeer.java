@@ -167,7 +167,7 @@ public final class RaftPeer {
         yield recovering(Optional.of(recovered));
       }
       case StateMachineActor.StateRestored restored -> {
-        commands.admission().use(restored.check());
+        commands.filter().use(restored.check());
         yield onRecovered(found.orElseThrow());
       }
       case Command early -> {

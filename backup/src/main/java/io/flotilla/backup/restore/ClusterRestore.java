@@ -27,7 +27,7 @@ public record ClusterRestore(ClusterCalls calls, VerifiedBackup backup, CommandC
   }
 
   /** Opens the nodes that await a restore. */
-  private record Admission(PartCalls calls) implements PartLoader {
+  private record Opening(PartCalls calls) implements PartLoader {
     @Override
     public void finish() throws IOException {
       calls.open();
@@ -57,7 +57,7 @@ public record ClusterRestore(ClusterCalls calls, VerifiedBackup backup, CommandC
       parts.add(part.equals(Parts.FILES) ? files : new RecordLoader(part, calls.parts(), cluster, backup, context));
     }
     if (cluster.isPresent()) {
-      parts.add(new Admission(calls.parts()));
+      parts.add(new Opening(calls.parts()));
     }
     Restoring.run(parts);
     return new Restored(contents, keys.revision(), files.lostVersions());

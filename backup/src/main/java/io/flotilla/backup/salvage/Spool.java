@@ -2,6 +2,7 @@ package io.flotilla.backup.salvage;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.kv.SavedKey;
+import io.flotilla.os.TemporaryFolder;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -11,14 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
-/**
- * Keeps ranges of keys in a temporary file, because the ranges of the groups alternate in a backup. Only its owner may read
- * the file. On Unix it loses its name at once, so not even {@code kill -9} leaves it behind.
- */
+/** Keeps ranges of keys in a temporary file, because the ranges of the groups alternate in a backup. */
 public final class Spool implements Closeable {
   private static final RecordCodec<Entry> CODEC = RecordCodec.of(Entry.class);
   private static final int BUFFER_BYTES = 64 << 10;
@@ -46,8 +42,7 @@ public final class Spool implements Closeable {
   /** Creates the file in this folder. */
   public Spool(Path folder) throws IOException {
     this.folder = folder;
-    file = FileChannel.open(Files.createTempFile(folder, "flotilla-salvage-", ".partial"),
-        StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    file = TemporaryFolder.openNameless(folder);
     out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
   }
 

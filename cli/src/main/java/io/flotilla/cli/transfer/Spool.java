@@ -1,6 +1,7 @@
 package io.flotilla.cli.transfer;
 
 import io.flotilla.kv.Key;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.work.CommandFailedException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -12,14 +13,11 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The checked keys of an import, in a temporary file that can be read many times. A pipe could be read only once, and a
- * file could change between the check and the writes. On Unix the file has no name, so even a killed command leaves no
- * values behind.
+ * file could change between the check and the writes.
  */
 final class Spool implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
@@ -52,8 +50,7 @@ final class Spool implements Closeable {
   Spool(Path folder) {
     this.folder = folder;
     try {
-      file = FileChannel.open(Files.createTempFile(folder, "flotilla-import-", ""), // has the mode 0600
-          StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+      file = TemporaryFolder.openNameless(folder);
     } catch (IOException e) {
       throw failure(e);
     }

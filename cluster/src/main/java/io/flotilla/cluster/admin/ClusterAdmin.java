@@ -117,12 +117,12 @@ public interface ClusterAdmin {
    *
    * @param reasons why it is not ready; empty: it is ready
    * @param groupsWithoutLeader the groups whose replicas on this node know no leader
-   * @param lacksOnlyLeaders the only reasons are such groups, and learners that catch up. The node knows some group's leader, so it is
+   * @param servesOtherGroups the only reasons are such groups, and learners that catch up. The node knows some group's leader, so it is
    *     not cut off
    * @param groupsToRepair the groups whose replicas on this node are lost, damaged or quarantined
    * @param isRemoved whether the node was removed from the cluster
    */
-  record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean lacksOnlyLeaders, List<String> groupsToRepair,
+  record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean servesOtherGroups, List<String> groupsToRepair,
       boolean isRemoved) {
     public Readiness(List<String> reasons) {
       this(reasons, List.of());
@@ -134,7 +134,7 @@ public interface ClusterAdmin {
 
     /** Whether the node can serve the groups that work. A group without a leader is no better at another node. */
     public Readiness forTraffic() {
-      return lacksOnlyLeaders ? new Readiness(List.of()) : this;
+      return servesOtherGroups ? new Readiness(List.of()) : this;
     }
 
     public boolean ready() {

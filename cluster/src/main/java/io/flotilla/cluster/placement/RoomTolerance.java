@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Which nodes a group needs in order to accept more data. It follows Raft's {@code Admission}: the leader needs room in its store,
+ * Which nodes a group needs in order to accept more data. It follows Raft's {@code CommandFilter}: the leader needs room in its store,
  * and a majority needs room on its disks. {@link Tolerance} says which nodes the group needs in order to work at all.
  *
  * @param halves the nodes of its voters; two sets in joint consensus

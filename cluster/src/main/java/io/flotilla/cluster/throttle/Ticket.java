@@ -3,6 +3,9 @@ package io.flotilla.cluster.throttle;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** A request's place in a queue, and then its part of the window. The port must end it with one of the last three methods. Thread-safe. */
 public final class Ticket {
@@ -40,6 +43,22 @@ public final class Ticket {
    */
   public CompletionStage<Boolean> turn() {
     return turn;
+  }
+
+  /**
+   * Continues in the request's turn, and then ends this ticket.
+   *
+   * @param afterWait runs {@code inTurn} if the request is queued
+   * @param inTurn gets the result of {@link #turn}
+   * @param measure reports a success by {@link #onWritten} or {@link #onRead}
+   */
+  public <T> CompletionStage<T> serve(Executor afterWait, Function<Boolean, CompletionStage<T>> inTurn, BiConsumer<Ticket, T> measure) {
+    return (isQueued ? turn.thenComposeAsync(inTurn, afterWait) : turn.thenCompose(inTurn)).whenComplete((result, failure) -> {
+      if (failure == null) {
+        measure.accept(this, result);
+      }
+      close();
+    });
   }
 
   /** The time in the queue so far. */

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * The cost of the writes that a port may have in flight. It grows until even the fastest write of a round takes the target time,
  * because a queue then stands somewhere behind the port. The target is a multiple of the latency without a queue, the base. A
  * fixed target would starve a cluster with slow disks or distant zones. Not thread-safe.
+ *
+ * <p>To measure the base, the window shrinks for a moment every ten seconds of the wall clock. So the nodes' clocks should agree.
  */
 final class WriteWindow {
   static final long MIN_BYTES = 64 << 10;

@@ -19,7 +19,7 @@ import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Origins;
 import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.port.RefusedConnections;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ClientPort;
@@ -46,7 +46,7 @@ final class Api {
   private final Credentials credentials;
   private final AuditLog audit = new AuditLog();
   /** Building it loads the JSON library while the node starts. The first request would hold a loop for that. */
-  private final Quota connections;
+  private final Allowance connections;
   private final HttpMetrics metrics;
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;

@@ -43,11 +43,8 @@ public record ThrottledStore(KvClient store, Throttle throttle, QuotaGuard quota
   private CompletionStage<KvAnswer> inTurn(KvRequest request, Supplier<CompletionStage<KvAnswer>> send) {
     long bytes = request instanceof KvRequest.Write write ? write.firstKey().length + write.valueBytes() : 0;
     Demand.Kind kind = request instanceof KvRequest.Write ? Demand.Kind.ofWrite(bytes) : Demand.Kind.SCAN;
-    Ticket ticket = throttle.enter(new Demand(JOBS, kind, bytes, timeout, () -> true));
-    return ticket.turn()
-        .thenComposeAsync(isAdmitted -> isAdmitted ? withinQuotas(request, send) : CompletableFuture.completedFuture(REFUSED),
-            ticket.isQueued() ? executor : Runnable::run)
-        .whenComplete((answer, _) -> end(ticket, answer));
+    return throttle.enter(new Demand(JOBS, kind, bytes, timeout, () -> true)).serve(executor,
+        isAdmitted -> isAdmitted ? withinQuotas(request, send) : CompletableFuture.completedFuture(REFUSED), ThrottledStore::measure);
   }
 
   /** A backup task or a second attempt writes the same records again. That must not fail a job whose output just fits. */
@@ -62,7 +59,7 @@ public record ThrottledStore(KvClient store, Throttle throttle, QuotaGuard quota
     });
   }
 
-  private static void end(Ticket ticket, KvAnswer answer) {
+  private static void measure(Ticket ticket, KvAnswer answer) {
     if (answer instanceof KvReply.Written || answer instanceof RowMutated) {
       ticket.onWritten();
     } else if (answer instanceof KvReply.Scanned page) {
@@ -71,7 +68,6 @@ public record ThrottledStore(KvClient store, Throttle throttle, QuotaGuard quota
       ticket.onRead(page.rows().stream().flatMap(row -> row.columns().stream())
           .flatMap(column -> column.cells().versions().stream()).mapToLong(cell -> cell.value().length).sum());
     }
-    ticket.close();
   }
 
   @Override

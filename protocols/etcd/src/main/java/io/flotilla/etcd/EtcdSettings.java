@@ -72,12 +72,12 @@ public record EtcdSettings(PortSettings port, GatewaySettings gateway, Optional<
     Claim connections = Claim.read(SettingsReader.of(root), BLOCK + ".max-connections", MAX_COUNT, memoryOfConnection(root));
     Claim watchers = Claim.read(SettingsReader.of(root), BLOCK + ".max-watchers", MAX_COUNT, WATCHER);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
-        pool.newQuota(connections, maxFiles),
+        pool.newAllowance(connections, maxFiles),
         block.isAuto("max-calls") ? pool.setAside(CALL, CALLS_FRACTION, 1, MAX_COUNT) : block.integer("max-calls", 1, MAX_COUNT),
         maxRequestBytes(root), LISTS_IN_A_REQUEST * maxOperations, inFlightBytes, tls);
     GatewaySettings gateway =
         new GatewaySettings(block.duration("request-timeout", Duration.ofSeconds(1), Duration.ofMinutes(1)),
-        maxOperations, pool.newQuota(watchers), 2 * inFlightBytes, SWEEP_DELAY,
+        maxOperations, pool.newAllowance(watchers), 2 * inFlightBytes, SWEEP_DELAY,
         Optional.of(block.duration("retention", Duration.ZERO, Duration.ofDays(365))).filter(Duration::isPositive));
     return new EtcdSettings(port, gateway, AdvertisedUrl.read(SettingsReader.of(root), ADVERTISED_URL));
   }

@@ -1,6 +1,6 @@
 package io.flotilla.port;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.port.budget.Holdings;
 import io.flotilla.traffic.Tenant;
 import java.util.Optional;
@@ -60,13 +60,13 @@ public final class ConnectionPlaces {
     }
   }
 
-  private final Quota quota;
+  private final Allowance allowance;
   private final Holdings holdings;
   private int taken;
 
-  /** The port's {@code ConnectionLimit} frees the quota's room when connections close. */
-  public ConnectionPlaces(String setting, Quota quota) {
-    this.quota = quota;
+  /** The port's {@code ConnectionLimit} frees the allowance's room when connections close. */
+  public ConnectionPlaces(String setting, Allowance allowance) {
+    this.allowance = allowance;
     holdings = new Holdings(setting);
   }
 
@@ -76,7 +76,7 @@ public final class ConnectionPlaces {
   }
 
   public synchronized boolean areTaken() {
-    return taken >= quota.limit();
+    return taken >= allowance.limit();
   }
 
   /** Whether a new connection may get a place. A stranger may turn out to be a user that has none. */
@@ -85,7 +85,7 @@ public final class ConnectionPlaces {
   }
 
   private synchronized boolean tryCount() {
-    boolean hasRoom = quota.tryHold(taken + 1L);
+    boolean hasRoom = allowance.tryHold(taken + 1L);
     if (hasRoom) {
       taken++;
     }

@@ -1,10 +1,10 @@
 package io.flotilla.s3;
 
 import com.typesafe.config.Config;
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionPool;
 import io.flotilla.net.ConnectionPool.Claim;
 import io.flotilla.net.Memory;
-import io.flotilla.net.Quota;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.ServerTls;
 import io.flotilla.s3.transport.BlockingServer;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param silenceTimeout for a client that neither sends its request nor reads the response
  * @param domain in lower case; empty if buckets are only in paths
  */
-public record S3Settings(String host, int port, Quota connections, int withLargeBuffers, Duration silenceTimeout,
+public record S3Settings(String host, int port, Allowance connections, int withLargeBuffers, Duration silenceTimeout,
     Optional<TlsSettings> tls, String domain) {
   public static final String BLOCK = "flotilla.files.s3";
 
@@ -55,7 +55,7 @@ public record S3Settings(String host, int port, Quota connections, int withLarge
     var _ = pool.setAside(each, 1, S3Port.SPARE_CONNECTIONS, S3Port.SPARE_CONNECTIONS);
     return new S3Settings(SettingsReader.of(root).text("flotilla.http.host"),
         block.integer("port", 0, SettingsReader.MAX_PORT),
-        pool.newQuota(Claim.read(SettingsReader.of(root), MAX_CONNECTIONS, MAX, each), limits.files().forS3()),
+        pool.newAllowance(Claim.read(SettingsReader.of(root), MAX_CONNECTIONS, MAX, each), limits.files().forS3()),
         pool.setAside(MORE_FOR_LARGE_BUFFERS, LARGE_BUFFERS_FRACTION, 1, MAX),
         block.duration("silence-timeout", Duration.ofMillis(100), Duration.ofHours(1)),
         tls, domainOf(block));

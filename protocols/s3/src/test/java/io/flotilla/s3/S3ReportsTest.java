@@ -3,8 +3,8 @@ package io.flotilla.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionLimit;
-import io.flotilla.net.Quota;
 import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.s3.transport.BlockingServer;
@@ -45,7 +45,7 @@ class S3ReportsTest {
   @BeforeEach
   void start() throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(),
-        new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Quota.Fixed(2)),
+        new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Allowance.Fixed(2)),
         1, Duration.ofMinutes(5), this::handle, () -> true);
     socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
   }

@@ -63,7 +63,7 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
     int maxFrameBytes = maxFrameBytes(block);
     Optional<TlsSettings> tls = TlsSettings.ofServer(root, TLS);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
-        pool.newQuota(connections, limits.files().forZooKeeper()),
+        pool.newAllowance(connections, limits.files().forZooKeeper()),
         maxFrameBytes,
         maxBytesInFlight(root, limits.heapBytes()),
         tls,
@@ -76,7 +76,7 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         maxFrameBytes,
         (int) port.maxBytesInFlight(),
         block.integer("max-sessions", 1, MAX_COUNT),
-        pool.newQuota(watches),
+        pool.newAllowance(watches),
         SuperUsers.read(root),
         controlsAccess && !allowsAnonymous(root),
         block.isOn("legacy-errors"),

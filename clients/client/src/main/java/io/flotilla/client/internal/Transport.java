@@ -24,8 +24,8 @@ public final class Transport implements AutoCloseable {
   private final Tasks tasks = new Tasks();
   private final Sessions sessions = new Sessions();
   private final Unfinished releases = new Unfinished();
-  private final Admission admission = new Admission(tasks);
-  /** Each call that has not ended, with the action that gives its admission back. */
+  private final CallQueue queue = new CallQueue(tasks);
+  /** Each call that has not ended, with the action that gives its place back. */
   private final Map<Call<?>, Runnable> calls = new ConcurrentHashMap<>();
   private final Tokens tokens;
   private final List<Connections> connections;
@@ -71,14 +71,14 @@ public final class Transport implements AutoCloseable {
 
   private void admit(Call<?> call, Request<?> request) {
     boolean isLine = request.line.isPresent() && endpoints.current().takesPipelines();
-    int weight = Admission.weightOf(request.message.body().length, !isLine);
+    int weight = CallQueue.weightOf(request.message.body().length, !isLine);
     Runnable start = () -> startUnlessClosed(call);
-    calls.put(call, () -> admission.leave(start, weight));
-    if (tasks.callbacks().queued() < Admission.MAX_WAITING && admission.enter(start, weight)) {
+    calls.put(call, () -> queue.leave(start, weight));
+    if (tasks.callbacks().queued() < CallQueue.MAX_WAITING && queue.enter(start, weight)) {
       call.awaitAdmission();
     } else {
       calls.remove(call);
-      call.fail(Failure.of(Kind.UNAVAILABLE, Admission.MAX_WAITING + " calls of this client are already waiting"), false);
+      call.fail(Failure.of(Kind.UNAVAILABLE, CallQueue.MAX_WAITING + " calls of this client are already waiting"), false);
     }
   }
 

@@ -55,25 +55,13 @@ record CallThrottle(Throttle throttle, Duration timeout, Self self) {
 
   private <T> CompletionStage<T> run(Call call, Kind kind, long bytes, Supplier<CompletionStage<T>> work, BiConsumer<Ticket, T> measure) {
     Ticket ticket = throttle.enter(new Demand(call.tenant, kind, bytes, timeout, () -> !call.isEnded()));
-    return turnOf(call, ticket).thenCompose(isAdmitted -> {
+    if (ticket.isQueued()) {
+      call.turns.onQueued(ticket);
+      call.turns.deadlineNanos = OptionalLong.of(self.nanos() + timeout.toNanos());
+    }
+    return ticket.serve(self::runLater, isAdmitted -> {
       THROTTLED.unless(isAdmitted);
       return work.get();
-    }).whenComplete((result, failure) -> {
-      call.turns.deadlineNanos = OptionalLong.empty();
-      if (failure == null) {
-        measure.accept(ticket, result);
-      } else {
-        ticket.close();
-      }
-    });
-  }
-
-  private CompletionStage<Boolean> turnOf(Call call, Ticket ticket) {
-    if (!ticket.isQueued()) {
-      return ticket.turn();
-    }
-    call.turns.onQueued(ticket);
-    call.turns.deadlineNanos = OptionalLong.of(self.nanos() + timeout.toNanos());
-    return self.adopt(ticket.turn());
+    }, measure).whenComplete((_, _) -> call.turns.deadlineNanos = OptionalLong.empty());
   }
 }

@@ -1,6 +1,6 @@
 package io.flotilla.etcd.gateway;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param sweepDelay how long reads in progress can go on after a compaction
  * @param retention empty if only clients compact the history
  */
-public record GatewaySettings(Duration requestTimeout, int maxOperations, Quota watchers, long maxAnswerBytes,
+public record GatewaySettings(Duration requestTimeout, int maxOperations, Allowance watchers, long maxAnswerBytes,
     Duration sweepDelay, Optional<Duration> retention) {
   private static final int MAX_ALLOWANCE_BYTES = 8 * 1024;
   private static final int ALLOWANCE_FRACTION = 16;

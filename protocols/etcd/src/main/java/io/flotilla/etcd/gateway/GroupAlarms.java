@@ -39,7 +39,7 @@ record GroupAlarms(List<MemberAlarms> members, List<ReplicaStatus> replicas) {
 
   /**
    * The leader needs room in its own store, and on the disks of a quorum that answers. A witness does not make up for the
-   * leader's disk. These are the rules of Raft's {@code Admission}.
+   * leader's disk. These are the rules of Raft's {@code CommandFilter}.
    */
   private boolean refusesWrites() {
     Optional<ReplicaStatus> leader =

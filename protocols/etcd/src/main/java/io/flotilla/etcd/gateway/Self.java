@@ -38,6 +38,13 @@ final class Self {
     return awaited;
   }
 
+  /** Runs the task in the actor. Any thread may call this. */
+  void runLater(Runnable task) {
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    var _ = turn.thenRun(task);
+    completeLater(turn);
+  }
+
   /** Completes the future in the actor, after the messages that are already in its mailbox. */
   void completeLater(CompletableFuture<Void> awaited) {
     tell(new Succeeded<>(awaited, null));

@@ -2,7 +2,7 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.port.budget.Holdings;
 import io.flotilla.traffic.Tenant;
 
@@ -25,7 +25,7 @@ final class WatcherCount {
     }
 
     void add(KeySpan keys) {
-      while (!quota.tryHold(weight + weightOf(keys))) {
+      while (!allowance.tryHold(weight + weightOf(keys))) {
         TOO_MANY.unless(holdings.maybeDisplaceFor(tenant, weightOf(keys)));
       }
       change(keys, 1);
@@ -33,7 +33,7 @@ final class WatcherCount {
 
     void remove(KeySpan keys) {
       change(keys, -1);
-      var _ = quota.holdUpTo(weight);
+      var _ = allowance.holdUpTo(weight);
     }
 
     private void change(KeySpan keys, int watchers) {
@@ -45,14 +45,14 @@ final class WatcherCount {
     }
   }
 
-  private final Quota quota;
+  private final Allowance allowance;
   private final Holdings holdings = new Holdings(SETTING);
   private long weight;
   private volatile int count;
 
-  WatcherCount(Quota quota) {
-    this.quota = quota;
-    var _ = quota.holdUpTo(0); // After a restart of the node, the earlier watchers are gone.
+  WatcherCount(Allowance allowance) {
+    this.allowance = allowance;
+    var _ = allowance.holdUpTo(0); // After a restart of the node, the earlier watchers are gone.
   }
 
   /** Any thread may call this. */

@@ -1,5 +1,6 @@
 package io.flotilla.etcd.snapshot;
 
+import io.flotilla.os.TemporaryFolder;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -10,9 +11,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +25,7 @@ import java.util.TreeMap;
 
 /**
  * Sorts records that may be larger than the heap, by section and key. Of those with the same key, only the first one
- * stays. Its file is private, and on Unix it has no name, so not even {@code kill -9} leaves it behind.
+ * stays.
  *
  * <p>Only one thread at a time may use it, but any thread may close it.
  */
@@ -52,8 +51,7 @@ final class SortedSpool implements Closeable {
 
   SortedSpool(Path folder, int memoryBytes) throws IOException {
     this.memoryBytes = memoryBytes;
-    file = FileChannel.open(Files.createTempFile(folder, "flotilla-etcd-", ".partial"),
-        StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    file = TemporaryFolder.openNameless(folder);
     out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), MAX_BUFFER_BYTES));
   }
 

@@ -1,6 +1,6 @@
 package io.flotilla.etcd.socket;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.tls.TlsSettings;
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param maxElements in all lists of one request together
  */
-public record PortSettings(String host, int port, Quota connections, int maxCalls, int maxRequestBytes, int maxElements,
+public record PortSettings(String host, int port, Allowance connections, int maxCalls, int maxRequestBytes, int maxElements,
     long maxBytesInFlight, Optional<TlsSettings> tls) {
   /** What a connection may hold of requests, whatever the others hold. */
   public static final int ALLOWANCE_BYTES = 8 * 1024;

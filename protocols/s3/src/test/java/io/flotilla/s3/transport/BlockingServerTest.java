@@ -3,8 +3,8 @@ package io.flotilla.s3.transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.net.Allowance;
 import io.flotilla.net.ConnectionLimit;
-import io.flotilla.net.Quota;
 import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.testing.Authority;
@@ -49,7 +49,7 @@ class BlockingServerTest {
 
   private void start(Duration silenceTimeout) throws IOException {
     server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls,
-        new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Quota.Fixed(2)),
+        new ConnectionLimit("test", () -> 2, System::nanoTime), new ConnectionPlaces("test", new Allowance.Fixed(2)),
         1, silenceTimeout, new BlockingServer.Handler() {
           @Override
           public void handle(Exchange exchange) {

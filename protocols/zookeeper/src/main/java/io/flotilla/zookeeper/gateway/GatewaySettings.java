@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.port.budget.User;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Identity;
@@ -14,7 +14,7 @@ import java.util.List;
  * @param requiresAuthentication whether a client needs a certificate, SASL, or the digest of a known user
  */
 public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
-    int maxHeldBytes, int maxSessions, Quota watches, List<Identity> superUsers, boolean requiresAuthentication,
+    int maxHeldBytes, int maxSessions, Allowance watches, List<Identity> superUsers, boolean requiresAuthentication,
     boolean hasLegacyErrors, boolean hasLocalReads, boolean enforcesQuotas) {
   private static final int ANSWER_EXTRA_BYTES = 1024;
 

@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.port.budget.Holdings;
 import io.flotilla.traffic.Tenant;
 import io.flotilla.zookeeper.tree.TreeChange;
@@ -23,7 +23,7 @@ final class Subscriptions {
   private static final int PATH_BYTES_PER_WATCH = 96;
   private static final int LAST_NARROW_CHAR = 0xFF;
 
-  private final Quota quota;
+  private final Allowance allowance;
   private final Holdings holdings = new Holdings("flotilla.zookeeper.max-watches");
   private final Map<Watch, Set<RequestBatches>> subscribers = new LinkedHashMap<>();
   /** How many subscriptions are recursive, by the length of their paths. */
@@ -31,9 +31,9 @@ final class Subscriptions {
   private int count;
   private long weight;
 
-  Subscriptions(Quota quota) {
-    this.quota = quota;
-    var _ = quota.holdUpTo(0); // After a restart of the node, the earlier watches are gone.
+  Subscriptions(Allowance allowance) {
+    this.allowance = allowance;
+    var _ = allowance.holdUpTo(0); // After a restart of the node, the earlier watches are gone.
   }
 
   /** A client cannot be notified that one watch has ended, so a displaced subscriber loses its connection. */
@@ -60,7 +60,7 @@ final class Subscriptions {
     count += change;
     long addedWeight = change * (1L + heapBytesOf(watch.path()) / PATH_BYTES_PER_WATCH);
     weight += addedWeight;
-    var _ = quota.holdUpTo(weight);
+    var _ = allowance.holdUpTo(weight);
     if (watch.kind() == Watch.Kind.RECURSIVE) {
       recursiveByLength.merge(length, change, Integer::sum);
       recursiveByLength.remove(length, 0);
@@ -102,7 +102,7 @@ final class Subscriptions {
 
   /** Whether the watches that a user has just added fit the limit, if necessary in the places of a larger holder. */
   boolean maybeMakeRoomFor(Tenant tenant) {
-    while (!quota.tryHold(weight)) {
+    while (!allowance.tryHold(weight)) {
       if (!holdings.maybeDisplaceFor(tenant, 0)) {
         return false;
       }

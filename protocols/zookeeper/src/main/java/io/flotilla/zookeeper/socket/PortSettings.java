@@ -1,7 +1,7 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.net.Allowance;
 import io.flotilla.net.Memory;
-import io.flotilla.net.Quota;
 import io.flotilla.port.TcpServer;
 import io.flotilla.tls.TlsSettings;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param maxBytesInFlight for the requests of all connections
  */
-public record PortSettings(String host, int port, Quota connections, int maxFrameBytes, long maxBytesInFlight,
+public record PortSettings(String host, int port, Allowance connections, int maxFrameBytes, long maxBytesInFlight,
     Optional<TlsSettings> tls, SaslUsers saslUsers, Optional<Kerberos> kerberos) {
   /** Unsent frames are in direct memory, whose limit may be far below the heap. */
   public static final int MAX_UNSENT_BYTES = 96 << 20;

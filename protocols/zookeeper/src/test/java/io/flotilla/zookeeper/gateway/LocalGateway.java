@@ -3,7 +3,7 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.throttle.Throttle;
 import io.flotilla.codec.Level;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.Refusal;
@@ -64,7 +64,7 @@ final class LocalGateway implements TreeCalls, RequestListener {
 
   LocalGateway(boolean requiresAuthentication) {
     var settings = new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, MAX_SESSIONS,
-        new Quota.Fixed(MAX_WATCHES), List.of(), requiresAuthentication, false, false, true);
+        new Allowance.Fixed(MAX_WATCHES), List.of(), requiresAuthentication, false, false, true);
     context = new GatewayContext(settings, this, () -> nodeLevel, () -> nanos, () -> now, new Random(1), (_, _) -> {}, this,
         new Throttle(false, RaftClock.system(), tasks::add, (_, _, _) -> {}), tasks::add);
     machine.useLevel(Level.HIGHEST);

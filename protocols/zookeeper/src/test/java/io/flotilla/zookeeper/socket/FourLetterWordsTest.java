@@ -3,7 +3,7 @@ package io.flotilla.zookeeper.socket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.nio.ByteBuffer;
@@ -23,8 +23,8 @@ class FourLetterWordsTest {
       Optional.of(new ServerState.Followers(2, 1)), 8, new ServerState.Latency(1, 2.5, 9));
 
   private final FourLetterWords words = new FourLetterWords(
-      new PortSettings("127.0.0.1", 2181, new Quota.Fixed(10), 4096, 1 << 20, Optional.empty(), SaslUsers.NONE, Optional.empty()),
-      new GatewaySettings(Duration.ofSeconds(4), Duration.ofSeconds(40), Duration.ofMinutes(1), 4096, 1 << 20, 10, new Quota.Fixed(10), List.of(),
+      new PortSettings("127.0.0.1", 2181, new Allowance.Fixed(10), 4096, 1 << 20, Optional.empty(), SaslUsers.NONE, Optional.empty()),
+      new GatewaySettings(Duration.ofSeconds(4), Duration.ofSeconds(40), Duration.ofMinutes(1), 4096, 1 << 20, 10, new Allowance.Fixed(10), List.of(),
           false, false, false, false),
       new FourLetterWords.Server("n2", "1.2.3", Instant.parse("2026-03-04T05:06:07Z")),
       () -> CompletableFuture.completedFuture(Optional.of(LEADER)), () -> true);

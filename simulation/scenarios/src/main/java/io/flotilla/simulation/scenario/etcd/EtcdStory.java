@@ -22,7 +22,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Request;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.MeterLaw;
 import io.flotilla.simulation.law.LawBroken;
@@ -90,7 +90,7 @@ final class EtcdStory {
 
   private EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes, Access access) {
     this.world = world;
-    settings = new GatewaySettings(Duration.ofSeconds(3), 128, new Quota.Fixed(1_000), maxAnswerBytes, SWEEP_DELAY, Optional.empty());
+    settings = new GatewaySettings(Duration.ofSeconds(3), 128, new Allowance.Fixed(1_000), maxAnswerBytes, SWEEP_DELAY, Optional.empty());
     if (world.seed() % 2 == 1 && !config.contains(IN_MEMORY)) {
       world.recordLimits().mix();
     }

@@ -22,7 +22,7 @@ import io.flotilla.etcd.wire.ClusterMessages.HashKvResponse;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.TamperedMachine;
 import io.flotilla.simulation.world.Node;
@@ -60,7 +60,7 @@ final class HashScenario {
   private EtcdService startService(NodeContext node) {
     String id = node.self().id();
     GatewaySettings settings =
-        new GatewaySettings(Duration.ofSeconds(3), 128, new Quota.Fixed(1_000), 1 << 20, EtcdStory.SWEEP_DELAY, Optional.empty());
+        new GatewaySettings(Duration.ofSeconds(3), 128, new Allowance.Fixed(1_000), 1 << 20, EtcdStory.SWEEP_DELAY, Optional.empty());
     gateways.put(id, new Gateway(node, settings, Access.OFF, new EtcdStory.GatewayWatch(world, () -> { }), EtcdStory.SPOOL));
     return EtcdService.withGateway(node, gateways.get(id), "http://" + id, id.equals("n1") ? EtcdStory.SMALL_PAGES : PageLimits.USUAL);
   }

@@ -6,7 +6,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.throttle.Throttle;
-import io.flotilla.net.Quota;
+import io.flotilla.net.Allowance;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.LinkConditions;
@@ -76,7 +76,7 @@ final class ZooKeeperStory {
 
     GatewaySettings gateway() {
       return new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT, ModelTree.CONTAINER_DELAY, maxFrameBytes,
-          4 * maxFrameBytes, 1_000, new Quota.Fixed(10_000), List.of(), false, false, hasLocalReads, false);
+          4 * maxFrameBytes, 1_000, new Allowance.Fixed(10_000), List.of(), false, false, hasLocalReads, false);
     }
   }
 

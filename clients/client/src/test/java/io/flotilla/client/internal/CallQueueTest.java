@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class AdmissionTest {
-  private static final int ALL = Admission.weightOf(Integer.MAX_VALUE, true);
+class CallQueueTest {
+  private static final int ALL = CallQueue.weightOf(Integer.MAX_VALUE, true);
 
-  private final Admission admission = new Admission(Runnable::run);
+  private final CallQueue queue = new CallQueue(Runnable::run);
   private final List<Integer> started = new ArrayList<>();
 
   private Runnable call(int number) {
@@ -20,24 +20,24 @@ class AdmissionTest {
   @Test
   void smallCallsDoNotPassALargeOneUnlessItLeavesTheQueue() {
     Runnable large = call(2);
-    admission.enter(call(1), 1);
-    admission.enter(large, ALL);
-    admission.enter(call(3), 1);
+    queue.enter(call(1), 1);
+    queue.enter(large, ALL);
+    queue.enter(call(3), 1);
     assertThat(started).containsExactly(1);
 
-    admission.leave(large, ALL);
+    queue.leave(large, ALL);
     assertThat(started).containsExactly(1, 3);
   }
 
   @Test
   void aFullQueueRefusesFurtherCallsUntilThereIsRoom() {
     Runnable first = call(-1);
-    admission.enter(first, ALL);
-    assertThat(IntStream.range(0, Admission.MAX_WAITING).allMatch(number -> admission.enter(call(number), ALL))).isTrue();
-    assertThat(admission.enter(call(-2), 1)).isFalse();
+    queue.enter(first, ALL);
+    assertThat(IntStream.range(0, CallQueue.MAX_WAITING).allMatch(number -> queue.enter(call(number), ALL))).isTrue();
+    assertThat(queue.enter(call(-2), 1)).isFalse();
 
-    admission.leave(first, ALL);
-    assertThat(admission.enter(call(-3), 1)).isTrue();
+    queue.leave(first, ALL);
+    assertThat(queue.enter(call(-3), 1)).isTrue();
     assertThat(started).containsExactly(-1, 0);
   }
 }

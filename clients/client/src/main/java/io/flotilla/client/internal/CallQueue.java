@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
  * Limits the calls in progress, and queues the others. Otherwise a loop over 100,000 keys would open as many sessions or
  * connections. Thread-safe.
  */
-final class Admission {
+final class CallQueue {
   static final int MAX_WAITING = 100_000;
   /** A line of a pipeline has the weight 1. */
   private static final int MAX_WEIGHT = 1024;
@@ -22,7 +22,7 @@ final class Admission {
   private final Map<Runnable, Integer> waiting = new LinkedHashMap<>();
   private int weightInProgress;
 
-  Admission(Executor executor) {
+  CallQueue(Executor executor) {
     this.executor = executor;
   }
 

@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides which commands to refuse: those that are too large or malformed, and those for which there is no room. Not thread-safe. */
-final class Admission {
-  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+final class CommandFilter {
+  private static final Logger LOG = LoggerFactory.getLogger(CommandFilter.class);
 
   private final ReplicaSpec replica;
   private final NodeBudget.Share budget;
   private CommandCheck check = CommandCheck.NONE;
 
-  Admission(ReplicaSpec replica, NodeBudget.Share budget) {
+  CommandFilter(ReplicaSpec replica, NodeBudget.Share budget) {
     this.replica = replica;
     this.budget = budget;
   }

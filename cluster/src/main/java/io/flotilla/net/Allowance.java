@@ -4,7 +4,7 @@ package io.flotilla.net;
  * Limits one kind of thing, such as a port's connections. Its owner counts the things, and reports the total after each
  * change. So nothing can be returned twice. Thread-safe.
  */
-public interface Quota {
+public interface Allowance {
   /** Holds room for this many things, or for as many as possible, and returns that number. It frees any other room. */
   int holdUpTo(long count);
 
@@ -15,7 +15,7 @@ public interface Quota {
   int limit();
 
   /** A limit that takes nothing from a {@link ConnectionPool}. */
-  record Fixed(int limit) implements Quota {
+  record Fixed(int limit) implements Allowance {
     @Override
     public int holdUpTo(long count) {
       return Math.clamp(count, 0, limit);
