@@ -14,6 +14,8 @@
  * <li>{@code journal-not-synced}, seed 1: after the power cut of all hosts, acknowledged writes are gone.
  * <li>{@code files-confirm-before-sync}, seed 2: after that power cut, objects stay unreadable.
  * <li>{@code read-without-quorum}, seed 8: a leader that is cut off returns old values.
+ * <li>{@code zk-ephemerals-outlive-session}, seed 1: the lock of a closed session never becomes free.
+ * <li>{@code etcd-renewal-not-stored}, seed 1: a lease ends while its client trusts it, so the lock has two holders.
  * </ul>
  */
 package io.flotilla.soak;

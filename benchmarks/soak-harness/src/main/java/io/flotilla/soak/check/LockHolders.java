@@ -4,9 +4,14 @@ import java.util.function.BooleanSupplier;
 
 /** Checks the holders of one lock. A holder counts for as long as its client says that the lease cannot have expired. */
 public final class LockHolders {
-  private final Rule rule = new Rule("A lock never has two holders, and its tokens rise", "acquisitions");
+  private final Rule rule;
   private long lastToken;
   private BooleanSupplier lastIsHeld = () -> false;
+
+  /** {@code lock} is the subject of the rule's sentence. */
+  public LockHolders(String lock) {
+    rule = new Rule(lock + " never has two holders, and its tokens rise", "acquisitions");
+  }
 
   /** Records a new holder. Once {@code isHeld} is false, it must stay false. */
   public synchronized void onAcquired(long token, BooleanSupplier isHeld) {

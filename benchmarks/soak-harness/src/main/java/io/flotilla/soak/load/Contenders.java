@@ -1,49 +1,47 @@
 package io.flotilla.soak.load;
 
-import io.flotilla.client.Flotilla;
-import io.flotilla.client.Lock;
 import io.flotilla.soak.check.LockHolders;
 import io.flotilla.soak.check.Rule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
+import javax.net.ssl.SSLException;
 
-/** Clients that compete for one lock. It is almost always held, so each fault hits a holder. */
+/** Clients that compete for one lock of each kind. The locks are held most of the time, so most faults hit a holder. */
 final class Contenders implements AutoCloseable {
-  static final String LOCK = "lock";
-  private static final Duration TTL = Duration.ofSeconds(3);
-  private static final Duration WAIT = Duration.ofSeconds(5);
-  private static final long MOST_HOLD_MILLIS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(400);
 
-  private final LockHolders holders = new LockHolders();
-  private final List<Route> routes;
-  private final List<Flotilla> clients;
+  private final LockHolders ofKey = new LockHolders("A lock");
+  private final LockHolders ofZnode = new LockHolders("An ephemeral znode as a lock");
+  private final LockHolders ofLease = new LockHolders("A key of etcd with a lease as a lock");
+  private final Rule znodeWatchers = new Rule("The watchers of the ephemeral znode learn of its end", "waits");
+  private final Rule leaseWatchers = new Rule("The watchers of the key with a lease learn of its end", "waits");
+  private final List<Contender> contenders = new ArrayList<>();
+  private final List<Worker> workers = new ArrayList<>();
 
-  Contenders(List<Route> routes) {
-    this.routes = routes;
-    clients = routes.stream().map(Route::thinClient).toList();
+  Contenders(List<Route> routes) throws SSLException {
+    for (Route route : routes) {
+      add(Service.LOCKS, route, new KeyContender(route.thinClient(), ofKey));
+      add(Service.ZNODE_LOCKS, route, new ZnodeContender(route, ofZnode, znodeWatchers));
+      add(Service.LEASE_LOCKS, route, new LeaseContender(route, ofLease, leaseWatchers));
+    }
   }
 
-  Rule rule() {
-    return holders.rule();
+  private void add(Service service, Route route, Contender contender) {
+    contenders.add(contender);
+    workers.add(new Worker(service, "contender", route, 1, PAUSE, _ -> contender.compete()));
+  }
+
+  List<Rule> rules() {
+    return List.of(ofKey.rule(), ofZnode.rule(), ofLease.rule(), znodeWatchers, leaseWatchers);
   }
 
   List<Worker> workers() {
-    return IntStream.range(0, routes.size()).mapToObj(index -> new Worker(Service.LOCKS, "contender", routes.get(index), 1,
-        Duration.ofMillis(400), _ -> holdLock(clients.get(index)))).toList();
+    return workers;
   }
 
   @Override
   public void close() {
-    clients.forEach(Flotilla::close);
-  }
-
-  private void holdLock(Flotilla client) throws InterruptedException, TimeoutException {
-    try (Lock lock = client.tryLock(LOCK, TTL, WAIT).orElseThrow(() -> new TimeoutException("the lock did not become free"))) {
-      holders.onAcquired(lock.token(), lock::isHeld);
-      Thread.sleep(ThreadLocalRandom.current().nextLong(MOST_HOLD_MILLIS));
-    }
+    contenders.forEach(Contender::close);
   }
 }

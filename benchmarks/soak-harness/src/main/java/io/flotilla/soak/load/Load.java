@@ -23,7 +23,7 @@ public final class Load implements AutoCloseable {
   public static final List<String> SHARD_BORDERS = List.of(Bank.ACCOUNTS.get(5), Ballast.key(0), KeyedLoad.KEYS.get(2));
   /** One key for each kind of data that a shard can have. */
   public static final List<String> MOVABLE = List.of(Bank.ACCOUNTS.getFirst(), Bank.ACCOUNTS.getLast(), Ballast.key(1000),
-      KeyedLoad.KEYS.getFirst(), Contenders.LOCK);
+      KeyedLoad.KEYS.getFirst(), KeyContender.LOCK);
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration WATCH_LIMIT = Duration.ofSeconds(30);
 
@@ -84,7 +84,7 @@ public final class Load implements AutoCloseable {
   }
 
   public List<Rule> rules() {
-    return Stream.concat(Stream.of(bank.rule(), contenders.rule(), watchRule), neighbours.rules().stream()).toList();
+    return Stream.of(List.of(bank.rule(), watchRule), contenders.rules(), neighbours.rules()).flatMap(List::stream).toList();
   }
 
   public Map<Service, History> histories() {

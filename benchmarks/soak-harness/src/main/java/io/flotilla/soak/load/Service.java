@@ -8,7 +8,9 @@ public enum Service {
   ZNODES("Znodes", "Curator"),
   OBJECTS("Objects", "AWS SDK"),
   TRANSFERS("Transfers", "thin client"),
-  LOCKS("Locks", "thin client");
+  LOCKS("Locks", "thin client"),
+  ZNODE_LOCKS("Ephemeral znodes", "Curator"),
+  LEASE_LOCKS("etcd's leases", "jetcd");
 
   private final String title;
   private final String client;

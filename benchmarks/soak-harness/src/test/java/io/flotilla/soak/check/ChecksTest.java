@@ -34,7 +34,7 @@ class ChecksTest {
   @CsvSource({"false, 8, true, PASSED", "true, 8, true, FAILED", "false, 7, true, FAILED",
       "true, 6, false, PASSED"}) // a late answer, after its lease has ended
   void aLockHasOneHolderAndRisingTokens(boolean firstIsStillHeld, long secondToken, boolean secondIsHeld, Result result) {
-    LockHolders holders = new LockHolders();
+    LockHolders holders = new LockHolders("A lock");
     boolean[] firstIsHeld = {true};
     holders.onAcquired(7, () -> firstIsHeld[0]);
     firstIsHeld[0] = firstIsStillHeld;
