@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * Plays the first and the telling seeds of each swarm in the area {@code merge}. The swarm's own area adds more fixed seeds, and fresh ones.
  * {@code -Dsim.seeds=N} plays N random seeds instead of all these. {@code -Dsim.seed=N} replays the seed N.
+ * With {@code -Dsim.fresh-from=HEX}, the fresh seeds follow from that number.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SwarmTest {
@@ -140,7 +141,8 @@ class SwarmTest {
   }
 
   private static LongStream randomSeeds(long count) {
-    return new SplittableRandom().longs(count).map(seed -> seed >>> 16);
+    return Optional.ofNullable(System.getProperty("sim.fresh-from")).map(hex -> new SplittableRandom(Long.parseUnsignedLong(hex, 16)))
+        .orElseGet(SplittableRandom::new).longs(count).map(seed -> seed >>> 16);
   }
 
   private static Stream<DynamicTest> furtherSeeds(String area) {
