@@ -72,7 +72,8 @@ class RefusalLinesTest {
     Path users = Files.writeString(folder.resolve("users"), "alice:alice\nbob:%s\n".formatted(WRONG));
     cluster = FilesCluster.start(folder.resolve("cluster"), 1, "--etcd-port=" + etcdPort, "--zookeeper-port=" + zooKeeper.port(),
         "flotilla.access=on", "flotilla.zookeeper.sasl-users=" + users, "flotilla.etcd.max-calls=" + MAX_CALLS,
-        "flotilla.etcd.max-watchers=1", "flotilla.etcd.max-request-size=16 KiB", LocalCluster.PATIENT, EtcdCluster.PATIENT);
+        "flotilla.etcd.max-watchers=1", "flotilla.etcd.max-request-size=16 KiB", "flotilla.etcd.max-txn-operations=2",
+        LocalCluster.PATIENT, EtcdCluster.PATIENT);
     restPort = cluster.nodes().url("n1").getPort();
     s3Port = cluster.endpoint("n1").getPort();
     alice = Login.create(cluster.nodes(), "alice");
@@ -113,6 +114,9 @@ class RefusalLinesTest {
       awaitLine("etcd", "permission", "alice", "Snapshot");
       grpc.call(Method.PUT, "{'key':'YQ==','value':'%s'}".formatted("eHh4".repeat(10_000)), "token", alice.token());
       awaitLine("etcd", "limit", "alice", "setting=flotilla.etcd.max-request-size");
+      String read = "{'request_range':{'key':'YQ=='}}";
+      grpc.call(Method.TXN, "{'success':[%s,%s,%s]}".formatted(read, read, read), "token", alice.token());
+      awaitLine("etcd", "limit", "alice", "setting=flotilla.etcd.max-txn-operations");
       grpc.open(Method.WATCH, "token", alice.token()).send("{'create_request':{'key':'YQ=='}}").send("{'create_request':{'key':'Yg=='}}")
           .next();
       awaitLine("etcd", "limit", "alice", "setting=flotilla.etcd.max-watchers");

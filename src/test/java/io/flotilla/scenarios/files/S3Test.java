@@ -27,7 +27,7 @@ class S3Test {
   static void start() {
     shared = FilesCluster.start(folder.resolve("data"), 3, LocalCluster.PATIENT, "flotilla.files.s3.silence-timeout=8 s",
         "flotilla.files.snapshot-step=5", "flotilla.files.lifecycle-day=500 ms", "flotilla.files.s3.domain=" + DOMAIN,
-        "flotilla.kv.records-in-memory=64 KiB");
+        "flotilla.files.lifecycle-step=2", "flotilla.kv.records-in-memory=64 KiB");
   }
 
   @AfterAll

@@ -6,17 +6,21 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.StateParts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ReplicaChecksTest {
   private static final ReplicaSpec REPLICA = new ReplicaSpec("g1", PeerId.of("n1"), Membership.NONE,
-      RaftGroupSettings.from(ConfigFactory.load()), AppendMachine::new, _ -> { }, InMemoryJournal.archive(),
+      RaftGroupSettings.from(ConfigFactory.parseString("flotilla.raft.check-time-share = 0.01").withFallback(ConfigFactory.load())),
+      AppendMachine::new, _ -> { }, InMemoryJournal.archive(),
       InMemorySnapshotStore.archive(), TemporarySpool.create(), RaftClock.system(), new SplittableRandom(1));
 
   private final ReplicaChecks checks = new ReplicaChecks();
@@ -43,6 +47,18 @@ class ReplicaChecksTest {
     assertThat(finish()).isEqualTo(new StateHash.Hashed(2, 3, new TreeMap<>(Map.of("inner/text", "ba7816bf8f01cfea414140de5dae2223"))));
     assertThat(released).containsExactly(1L, 2L);
     assertThat(checks.hashOf("g1", new PeerId("n1", 5))).isEqualTo(StateHash.NONE);
+  }
+
+  @Test
+  void aCheckRestsSoThatItKeepsToItsShareOfTheTime() {
+    begin(1, parts -> parts.add("text", out -> {
+      new CompletableFuture<Void>().completeOnTimeout(null, 10, TimeUnit.MILLISECONDS).join();
+      out.write(new byte[1 << 20]);
+    }));
+    long beganNanos = System.nanoTime();
+
+    assertThat(finish()).isInstanceOf(StateHash.Hashed.class);
+    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThan(Duration.ofMillis(900));
   }
 
   @Test

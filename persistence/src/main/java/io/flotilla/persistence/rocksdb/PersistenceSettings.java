@@ -27,7 +27,13 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
   private static final long MAX_SEGMENT_BYTES = 32 << 20;
 
   /** The setting {@code blob-files}. */
-  enum BlobUse { AUTO, ON, OFF }
+  enum BlobUse {
+    AUTO, ON, OFF;
+
+    boolean isOnAt(int folderLevel) {
+      return this == ON || (this == AUTO && folderLevel >= BlobFiles.LEVEL);
+    }
+  }
 
   private enum Fsync {
     ALWAYS, NEVER

@@ -115,9 +115,8 @@ public final class RocksPersistence implements Extension {
     reserve.look();
     records.followRoom();
     space.tidy();
-    boolean wantsBlobs = blobUse == BlobUse.ON || (blobUse == BlobUse.AUTO && folderLevel.getAsInt() >= BlobFiles.LEVEL);
     try {
-      database.useBlobFiles(wantsBlobs, reserve.hasRoom());
+      database.useBlobFiles(blobUse.isOnAt(folderLevel.getAsInt()), reserve.hasRoom());
     } catch (UncheckedIOException | IllegalStateException e) {
       RocksOptions.LOG.debug("The database has not saved its options: {}", e.toString());
     }
