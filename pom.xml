@@ -22,6 +22,7 @@
 
   <modules>
     <module>parent</module>
+    <module>base</module>
     <module>persistence</module>
     <module>clients/client</module>
     <module>actors</module>

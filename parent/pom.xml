@@ -63,7 +63,7 @@
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
-    <javac.archive.directory>${maven.multiModuleProjectDirectory}/persistence/target</javac.archive.directory>
+    <javac.archive.directory>${maven.multiModuleProjectDirectory}/base/target</javac.archive.directory>
     <client.shade.phase>package</client.shade.phase>
     <client.jar.always>true</client.jar.always>
     <errorprone.version>2.50.0</errorprone.version>
@@ -95,6 +95,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cluster</artifactId><version>${project.version}</version></dependency>

@@ -14,6 +14,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cluster</artifactId><version>${project.version}</version></dependency>

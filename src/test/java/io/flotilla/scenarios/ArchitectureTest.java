@@ -61,8 +61,9 @@ class ArchitectureTest {
       .layer("kv-service").definedBy("io.flotilla.kv..")
       .layer("cluster").definedBy("io.flotilla.cluster..")
       .layer("actors").definedBy("io.flotilla.raft..")
-      .layer("persistence").definedBy("io.flotilla.persistence..", "io.flotilla.settings..", "io.flotilla.codec..",
-          "io.flotilla.os..", "io.flotilla.text..", "io.flotilla.work..")
+      .layer("persistence").definedBy("io.flotilla.persistence..")
+      .layer("base").definedBy("io.flotilla.settings..", "io.flotilla.codec..", "io.flotilla.os..", "io.flotilla.text..", "io.flotilla.work..")
+      .whereLayer("base").mayNotAccessAnyLayer()
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("embedded").mayNotBeAccessedByAnyLayer()

@@ -2,14 +2,19 @@ package io.flotilla.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.persistence.DataDirectory.RefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataDirectoryTest {
   @TempDir Path folder;
@@ -18,6 +23,26 @@ class DataDirectoryTest {
   @BeforeEach
   void namePath() {
     path = folder.resolve("n1/data");
+  }
+
+  @Test
+  void aNewDataFolderIsPrivate() throws IOException {
+    try (DataDirectory opened = DataDirectory.open(folder.resolve("above/data"), "n1")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(opened.path()))).isEqualTo("rwx------");
+      assertThat(PrivateFolders.warningFor(opened.path())).isEmpty();
+
+      Files.setPosixFilePermissions(opened.path(), PosixFilePermissions.fromString("rwxr-xr-x"));
+      assertThat(PrivateFolders.warningFor(opened.path()).orElseThrow()).contains("other users", "rwxr-xr-x", "chmod 700");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reserve", "mapreduce", "access-token"})
+  void aNewDataFolderMustHaveNothingThatTheNodeWouldReplace(String name) throws IOException {
+    Path file = Files.writeString(folder.resolve(name), "the user's");
+
+    assertThatThrownBy(() -> DataDirectory.open(folder, "n1")).isInstanceOf(DataDirectory.RefusedException.class).hasMessageContaining(name);
+    assertThat(file).hasContent("the user's");
   }
 
   @Test

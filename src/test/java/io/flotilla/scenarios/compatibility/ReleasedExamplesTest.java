@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +74,32 @@ class ReleasedExamplesTest {
     Release release = Release.ofLevel(level);
 
     runAll(level, release.clientClassPath(), release.examplesJar());
+  }
+
+  @Test
+  void theClassesOfTheLastReleaseRunWithTodaysJars() throws Exception {
+    int level = Release.levels().toList().getLast();
+    Path jar = Release.ofLevel(level).examplesJar();
+
+    runAll(level, withTodaysJars(jar), jar);
+  }
+
+  @Test
+  void aProgramOfOnlyTheJournalPluginKeepsItsClassesAndItsData() throws Exception {
+    String released = Release.ofLevel(Release.levels().toList().getLast()).clientClassPath();
+    runTool("javac", List.of("-proc:none", "-cp", released, "-d", folder.toString(), "src/test/resources/journal-program/Diary.java"));
+    String today = Program.NODE.jars().stream().filter(jar -> jar.getFileName().toString().matches("(?!flotilla-).*|flotilla-(base|persistence)-.*"))
+        .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+
+    assertThat(addToDiary(released, "old")).contains("[old]");
+    assertThat(addToDiary(today, "new")).contains("[old, new]");
+  }
+
+  private String addToDiary(String classPath, String entry) throws IOException, InterruptedException {
+    Cli.Result result = Cli.run(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-cp", classPath + File.pathSeparator + folder, "Diary", entry).directory(folder.toFile()));
+    assertThat(result.status()).as("%s", result).isZero();
+    return result.out();
   }
 
   private static String withTodaysJars(Path jar) {

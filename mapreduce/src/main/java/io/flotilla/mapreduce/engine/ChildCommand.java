@@ -5,6 +5,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvClient;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
 import java.io.File;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 /** The command line and the environment of a child. */
 final class ChildCommand {
   private static final List<Class<?>> MODULES =
-      List.of(ChildMain.class, KvClient.class, KeyRange.class, RaftClock.class, SettingsReader.class);
+      List.of(ChildMain.class, KvClient.class, KeyRange.class, RaftClock.class, SnapshotContent.class, SettingsReader.class);
   private static final Pattern HARMLESS_VARIABLES = Pattern.compile(
       "PATH|HOME|USER|LOGNAME|TMPDIR|TZ|LANG|LANGUAGE|LC_\\w+|LOCPATH|JAVA_HOME|LD_LIBRARY_PATH|PYTHONPATH|VIRTUAL_ENV");
   private static final Pattern PASSWORDS = Pattern.compile("FLOTILLA_.*_TLS_.*PASSWORD");
