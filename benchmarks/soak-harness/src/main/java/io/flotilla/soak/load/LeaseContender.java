@@ -3,6 +3,8 @@ package io.flotilla.soak.load;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.common.exception.ErrorCode;
+import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
@@ -16,6 +18,7 @@ import io.flotilla.soak.check.Rule;
 import io.flotilla.soak.host.Time;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
@@ -64,8 +67,19 @@ final class LeaseContender implements Contender {
   private long takeLease() throws Exception {
     long kept = keptLease;
     keptLease = NO_LEASE;
-    return kept != NO_LEASE && EtcdStore.await(client.getLeaseClient().keepAliveOnce(kept)).getTTL() > 0 ? kept
-        : EtcdStore.await(client.getLeaseClient().grant(TTL.toSeconds())).getID();
+    return kept != NO_LEASE && maybeRenew(kept) ? kept : EtcdStore.await(client.getLeaseClient().grant(TTL.toSeconds())).getID();
+  }
+
+  private boolean maybeRenew(long lease) throws Exception {
+    try {
+      EtcdStore.await(client.getLeaseClient().keepAliveOnce(lease));
+      return true;
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof EtcdException refusal && refusal.getErrorCode() == ErrorCode.NOT_FOUND) {
+        return false;
+      }
+      throw failure;
+    }
   }
 
   private static Cmp isCreatedAt(long revision) {
