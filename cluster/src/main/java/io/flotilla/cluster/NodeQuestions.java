@@ -27,6 +27,7 @@ public record NodeQuestions(ActorSystem<?> system, Contact self, ClusterDirector
    * @param level from which other nodes may be asked
    * @param isOwnLocal whether this process answers for its node's id, and does so at any level
    */
+  @SuppressWarnings("UnusedTypeParameter") // They let the compiler check each question.
   public record Target<Q, A>(String actor, int level, boolean isOwnLocal, Duration limit) {
     /** Even this node's id means the process at its address in the view, because this one may be a second process with that id. */
     public static <Q, A> Target<Q, A> always(String actor, Duration limit) {

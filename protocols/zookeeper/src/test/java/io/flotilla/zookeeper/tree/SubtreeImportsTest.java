@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.zookeeper.tree.TreeCommand.BeginSubtreeImport;
 import io.flotilla.zookeeper.tree.TreeCommand.FinishImport;
-import io.flotilla.zookeeper.tree.TreeCommand.GiveUpImport;
 import io.flotilla.zookeeper.tree.TreeCommand.ImportPage;
 import io.flotilla.zookeeper.tree.TreeReply.ImportRefused;
 import io.flotilla.zookeeper.tree.TreeReply.ImportState;
