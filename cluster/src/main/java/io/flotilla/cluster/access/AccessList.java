@@ -85,7 +85,7 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
   }
 
   public Optional<Token> s3Key(String id) {
-    return s3SlotOf(id).map(tokens::get);
+    return s3SlotOf(id).map(slot -> tokens.get(slot));
   }
 
   Optional<String> s3SlotOf(String id) {
