@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Two replicas of a table. One gets the rows, and the other must find them.
-GROUP_OF[clickhouse]=zk_1
+group_of_clickhouse() { echo zk_1; }
 require_programs "the part clickhouse" clickhouse-server
 
 start_replica() { # 0, 1 or 2, password

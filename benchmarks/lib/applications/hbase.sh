@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A master and a region server of HBase, with their data in a folder. Its items are tables with one row.
-GROUP_OF[hbase]=zk_1
+group_of_hbase() { echo zk_1; }
 
 start_hbase() {
   local setting

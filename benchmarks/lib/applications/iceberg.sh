@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A table of Iceberg, whose files are objects. Its items are rows, each in its own commit.
-GROUP_OF[iceberg]=files_1
+group_of_iceberg() { echo files_1; }
 require_programs "the part iceberg" haproxy
 
 start_iceberg() {

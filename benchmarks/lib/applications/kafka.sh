@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Kafka begins on a real ZooKeeper, moves to Flotilla, and moves back. Its items are topics.
-GROUP_OF[kafka]=zk_1
+group_of_kafka() { echo zk_1; }
 REAL_ENSEMBLE=127.0.0.1:27511,127.0.0.1:27512,127.0.0.1:27513
 
 start_broker() { # ensemble

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # zkCli with tickets from kinit. Its items are znodes that only their creator may read. The nodes' rule does not map mallory.
-GROUP_OF[kerberos]=zk_1
+group_of_kerberos() { echo zk_1; }
 require_programs "the part kerberos" krb5kdc kdb5_util kadmin.local kinit
 
 create_realm() {

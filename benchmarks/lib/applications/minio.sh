@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A bucket moves from MinIO, and its application, mc, keeps its key. Its items are objects.
-GROUP_OF[minio]=files_1
+group_of_minio() { echo files_1; }
 require_programs "the part minio" minio mc haproxy
 
 run_mc() { mc --config-dir "$APP/mc" --no-color "$@"; }

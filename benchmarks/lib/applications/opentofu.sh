@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # OpenTofu keeps its state and its lock in a bucket. Each run adds a resource.
-GROUP_OF[opentofu]=files_1
+group_of_opentofu() { echo files_1; }
 require_programs "the part opentofu" tofu python3 haproxy
 
 run_tofu() { AWS_ENDPOINT_URL_S3=${TOFU_URL:-$S3_URL} HOME=$APP tofu "-chdir=$APP" "$@" -no-color; } # command, options

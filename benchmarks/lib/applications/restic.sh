@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A repository of restic. Its items are backups of 2 MB.
-GROUP_OF[restic]=files_1
+group_of_restic() { echo files_1; }
 require_programs "the part restic" restic haproxy
 
 start_restic() {

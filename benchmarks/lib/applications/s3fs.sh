@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A bucket is mounted in a namespace that ends with s3fs. Its items are files from cp -p.
-GROUP_OF[s3fs]=files_1
+group_of_s3fs() { echo files_1; }
 require_programs "the part s3fs" s3fs unshare nsenter haproxy
 
 in_mount() { nsenter --mount --target "$S3FS_PID" "$@"; } # command

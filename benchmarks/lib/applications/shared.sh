@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the parts of benchmarks/applications share: the cluster, credentials, a load balancer for S3, and programs in Java.
+# shellcheck disable=SC2034 # The parts use these variables.
 
-declare -A GROUP_OF
 ETCD_PORT=$((HTTP_PORT + 13)) S3_PORT=$((HTTP_PORT + 16))
 # The applications use the ten ports before these.
 BALANCER_PORT=$((APP_PORT + 18)) KDC_PORT=$((APP_PORT + 19))

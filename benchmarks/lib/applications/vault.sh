@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # An active server of Vault and a standby. Its items are secrets.
-GROUP_OF[vault]=flotilla-etcd_1
+group_of_vault() { echo flotilla-etcd_1; }
 require_programs "the part vault" vault
 
 vault_at() { VAULT_ADDR=http://127.0.0.1:$((APP_PORT + 2 * $1)) HOME=$APP vault "${@:2}"; } # 0 or 1, command
