@@ -57,7 +57,7 @@ public final class S3KeyPart implements BackupPart {
 
   /** A key without a secret has been revoked meanwhile. */
   private List<byte[]> recordsOf(AccessList list) {
-    return list.s3Slots().stream().map(list.tokens()::get)
+    return list.s3Slots().stream().map(slot -> list.tokens().get(slot))
         .flatMap(key -> keys.secretOf(list, key.id()).map(secret -> new SavedS3Key(key, list.names().get(key.name()), secret))
             .stream())
         .map(SavedS3Key.CODEC::encode).toList();
