@@ -5,6 +5,7 @@ import io.flotilla.soak.host.Time;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /** One client of a lock. */
 interface Contender extends AutoCloseable {
@@ -21,10 +22,14 @@ interface Contender extends AutoCloseable {
   static void hold(LockHolders holders, long token, long untilNanos) throws InterruptedException {
     AtomicBoolean isReleased = new AtomicBoolean();
     try {
-      holders.onAcquired(token, () -> !isReleased.get() && Time.nowNanos() < untilNanos);
-      Thread.sleep(ThreadLocalRandom.current().nextLong(MOST_HOLD_MILLIS));
+      hold(holders, token, () -> !isReleased.get() && Time.nowNanos() < untilNanos);
     } finally {
       isReleased.set(true);
     }
+  }
+
+  static void hold(LockHolders holders, long token, BooleanSupplier isHeld) throws InterruptedException {
+    holders.onAcquired(token, isHeld);
+    Thread.sleep(ThreadLocalRandom.current().nextLong(MOST_HOLD_MILLIS));
   }
 }

@@ -4,7 +4,6 @@ import io.flotilla.client.Flotilla;
 import io.flotilla.client.Lock;
 import io.flotilla.soak.check.LockHolders;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 
 /** Competes for a lock of the key-value store. */
@@ -15,8 +14,7 @@ record KeyContender(Flotilla client, LockHolders holders) implements Contender {
   @Override
   public void compete() throws InterruptedException, TimeoutException {
     try (Lock lock = client.tryLock(LOCK, TTL, WAIT).orElseThrow(() -> new TimeoutException("the lock did not become free"))) {
-      holders.onAcquired(lock.token(), lock::isHeld);
-      Thread.sleep(ThreadLocalRandom.current().nextLong(MOST_HOLD_MILLIS));
+      Contender.hold(holders, lock.token(), lock::isHeld);
     }
   }
 

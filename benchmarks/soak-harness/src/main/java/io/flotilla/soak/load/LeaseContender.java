@@ -86,7 +86,7 @@ final class LeaseContender implements Contender {
     return new Cmp(LOCK, Cmp.Op.EQUAL, CmpTarget.createRevision(revision));
   }
 
-  /** The lock exists at this revision, and nobody changes an existing one. So the next event must be its deletion. */
+  /** The lock exists at this revision, and no client changes an existing one. So the next event must be its deletion. */
   private void awaitReleaseAfter(long revision) throws Exception {
     CompletableFuture<WatchEvent> first = new CompletableFuture<>();
     WatchOption option = WatchOption.builder().withRevision(revision + 1).withRequireLeader(true).build();

@@ -31,13 +31,6 @@ public final class Protobuf {
     return out.toByteArray();
   }
 
-  /** Values of a repeated field. The result may be appended to the message that has this field. */
-  public static byte[] encodeField(int number, List<? extends Record> messages) {
-    ByteWriter out = new ByteWriter(USUAL_BYTES);
-    messages.forEach(message -> write(out, number, message, true));
-    return out.toByteArray();
-  }
-
   /** What precedes the bytes of a nested message with this size. */
   public static byte[] fieldHead(int number, long sizeBytes) {
     return tag(new ByteWriter(Long.BYTES), number, WITH_LENGTH).writeVarLong(sizeBytes).toByteArray();

@@ -95,7 +95,7 @@ class CodecTest {
   void aMessageInPiecesGivesTheSameJson() {
     KeyValue kv = new KeyValue(new byte[] {'a'}, 1, 2, 3, new byte[] {-1}, 0);
     byte[] range = Protobuf.encode(new RangeResponse(Optional.empty(), List.of(), true, 2));
-    byte[] page = Protobuf.encodeField(RangeResponse.KVS, List.of(kv));
+    byte[] page = Protobuf.encode(new RangeResponse(Optional.empty(), List.of(kv), false, 0));
     long rangeBytes = range.length + 2L * page.length;
     List<byte[]> pieces = List.of(Protobuf.fieldHead(TxnResponse.RESPONSES,
         Protobuf.fieldBytes(ResponseOp.RANGE, rangeBytes)),
