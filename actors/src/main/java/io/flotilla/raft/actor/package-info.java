@@ -8,11 +8,13 @@
  * sends the entries to its log actor and to the followers ({@link io.flotilla.raft.actor.Network}). The log actor writes one batch at a time,
  * and {@code WriteQueue} collects the next one. Once a majority has an entry on disk, the core commits it. The leader's state machine applies it
  * and replies directly to the client, which is the router of the node that received the request. The followers learn about the commit with the next
- * append or heartbeat. Then their state machines apply the entry too.
+ * append or heartbeat. Then their state machines apply the entry too. With three voters, a follower may also commit the entry itself, and answer the
+ * writes of its own node ({@code FollowerCommit}).
  *
  * <p>A read takes this path. The peer passes all reads of a message to the core as one ({@code Reads.onRead}). The core sends a numbered
  * heartbeat. Once a majority has answered it ({@code Replication.onAppendAccepted}, {@code Reads.maybeConfirm}), the peer sends the queries to the
- * state machine, behind the commands that they must see.
+ * state machine, behind the commands that they must see. A follower answers reads too, once it has applied the read index that it has asked the
+ * leader for ({@code FollowerReads}).
  *
  * <p>A state machine may keep its records on disk ({@link io.flotilla.raft.machine.Spilling}). {@code NodeBudget} says when they are spilled, and
  * {@code PushBack} slows a follower whose disk is behind. Its snapshots have files, which travel as a {@code SnapshotBundle}.

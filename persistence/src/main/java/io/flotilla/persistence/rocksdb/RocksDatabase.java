@@ -30,8 +30,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The node's only RocksDB, with two column families. A lock prevents the use of native memory after {@link #close}. This class does not know
- * events and snapshots. Thread-safe.
+ * The RocksDB of the node's journal and snapshots, with two column families. Records on disk have others ({@link RocksRecords}). A lock prevents the
+ * use of native memory after {@link #close}. This class does not know events and snapshots. Thread-safe.
  *
  * <p>Every method throws {@link CorruptedDataException} if RocksDB finds a wrong checksum, {@link UncheckedIOException} if the disk fails, and
  * {@link IllegalStateException} after {@link #close}.
