@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("tools")
 class ManualTest {
-  private static final Pattern ROUTE_ROW = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| ([a-z]+) \\|");
   private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(flotilla_\\w+)` \\| (\\w+) \\| ([^|]*)\\|");
   private static final Pattern METRIC_TYPE = Pattern.compile("(?m)^# TYPE (flotilla_\\w+)(?<!_max) (\\w+)$");
   private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
@@ -61,7 +60,7 @@ class ManualTest {
   }
 
   @Test
-  void theManualListsEveryRouteWithItsPermissionAndEveryMetricWithItsLabels() throws Exception {
+  void everyRouteIsDescribedWithItsPermissionAndEveryMetricWithItsLabels() throws Exception {
     NodeSettings settings = settings();
     url = settings.httpUrl();
     try (DataDirectory data = DataDirectory.open(settings.folder(), "n1")) {
@@ -71,8 +70,6 @@ class ManualTest {
         TestProbe<List<Route>> routes = testKit.createTestProbe();
         node.tell(new NodeGuardian.GetRoutes(routes.ref()));
         List<String> served = routes.receiveMessage(LIMIT).stream().map(ApiContract::lineOf).toList();
-        assertThat(rowsOf("http-api-reference.md", ROUTE_ROW).map(row -> row.group(1) + " " + row.group(2)))
-            .containsExactlyInAnyOrderElementsOf(served);
         assertThat(ApiContract.operations()).as("the OpenAPI description").containsExactlyInAnyOrderElementsOf(served);
         compareMetrics();
         findQueriedMetrics();

@@ -2,11 +2,10 @@ package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.http.ApiContract;
 import io.flotilla.node.NodeMain;
 import io.flotilla.scenarios.compatibility.Ledger.Line;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Model.CommandSpec;
 class CommandsAndRoutesTest {
   private static final Set<String> OF_EVERY_COMMAND = Set.of("--help", "--version");
   private static final Pattern OPTION = Pattern.compile("(argument [^:]+): (-\\S+)");
-  private static final Pattern ROUTE = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| [a-z]+ \\|");
 
   private final Ledger ledger = new Ledger(Levels.FOLDER.resolve("commands.txt"));
 
@@ -72,10 +70,9 @@ class CommandsAndRoutesTest {
         .replaceAll("\\{\\w+}", "[^/?]+") + "([ ?].*)?";
   }
 
-  /** Only a running node has its routes. So this reads the reference's table, which {@code ManualTest} compares with a node. */
-  private static List<Offer> routes() throws IOException {
-    return ROUTE.matcher(Files.readString(Path.of("docs", "http-api-reference.md"))).results()
-        .map(row -> Offer.of("route " + row.group(1))).toList();
+  /** Only a running node has its routes. So this reads the OpenAPI description, which {@code ManualTest} compares with a node. */
+  private static List<Offer> routes() {
+    return ApiContract.operations().stream().map(line -> Offer.of("route " + line.substring(0, line.lastIndexOf(' ')))).toList();
   }
 
   private static void addCommand(String name, CommandSpec command, List<Offer> offers) {
