@@ -31,6 +31,6 @@ for ((number = 0; ; number++)); do
   elif [ -n "${IS_NEW:-}" ]; then
     # Only the status 3 is a no. A node that cannot be asked does not hold up its repair.
     flotilla nodes ready "${node[@]}" || [ $? != 3 ] ||
-      refuse "If this upgrade is the repair, repeat it with --no-hooks, and then run update-pods."
+      refuse "If this upgrade corrects the cause, repeat it with --no-hooks, and then run update-pods."
   fi
 done

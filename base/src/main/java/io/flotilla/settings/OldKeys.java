@@ -112,7 +112,7 @@ public final class OldKeys {
         replaced.add("%s by %s = %s".formatted(key, setting.getKey(), setting.getValue()));
       }
     }
-    warn.accept("The configuration has settings of an earlier release (see docs/old-releases.md)."
+    warn.accept("The configuration has settings of an earlier release (see CHANGELOG.md)."
         + sentence("Replaced", replaced) + sentence("Ignored", ignored));
     return translated;
   }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Finds the classes, members and settings that the manual names and the source lacks. */
 class ManualNamesTest {
-  /** The page about old releases lists what was removed. */
-  private static final Pattern PAGE = Pattern.compile("(README|CONTRIBUTING|SECURITY|docs/(?!old-releases).*)\\.md");
+  /** The changelog is left out, because it lists what was removed. */
+  private static final Pattern PAGE = Pattern.compile("(README|CONTRIBUTING|SECURITY|docs/.*)\\.md");
   /** A name in backticks, which arguments or a value may follow. */
   private static final Pattern QUOTED = Pattern.compile("`@?([\\w.-]+)(?:(?:[(<]| ?=)[^`]*)?`|`[^`]*`");
   /** A setting with its full path also counts in commands and examples. */
