@@ -16,10 +16,14 @@ import scala.runtime.BoxedUnit;
  * setting for their levels, and an application that embeds a node or a client may use any backend.
  */
 public final class PekkoLogger extends Slf4jLogger {
-  /** The settings that put this logger into an actor system. With {@code use-slf4j}, Pekko would add its own too. */
+  /**
+   * The settings that put this logger into an actor system. With {@code use-slf4j}, Pekko would add its own too. At the end of a
+   * stop, Pekko prints to standard output instead, and would warn there of the connections that the stop has aborted.
+   */
   public static final Config CONFIG = ConfigFactory.parseString("""
       pekko {
         use-slf4j = off
+        stdout-loglevel = ERROR
         loggers = ["%s"]
         logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
       }

@@ -2,7 +2,10 @@ package io.flotilla.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.persistence.kryo.MessageRefusal;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.event.Logging;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,15 @@ class PekkoLoggerTest {
 
     assertThat(PekkoLogger.withFittingLevel(new Logging.Warning("remoting", getClass(), text)))
         .isInstanceOf(isWarning ? Logging.Warning.class : Logging.Debug.class);
+  }
+
+  @Test
+  void afterTheLoggersStopOnlyErrorsArePrinted() throws Exception {
+    ActorSystem system = ActorSystem.create("stopping", PekkoLogger.CONFIG.withFallback(ConfigFactory.defaultReference()));
+    system.terminate();
+    system.getWhenTerminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+
+    assertThat(system.eventStream().logLevel()).isEqualTo(Logging.ErrorLevel());
   }
 
   private Object afterError(Throwable cause) {
