@@ -108,8 +108,7 @@ public final class StoppedDatabase implements AutoCloseable {
     public void forEachEvent(Consumer<Object> events) {
       long first = latest().map(SnapshotStore.Saved::sequenceNr).orElse(0L) + 1;
       SegmentEvents codec = new SegmentEvents(serialization);
-      try (EventReader newer = segments.read(id, first, Long.MAX_VALUE)) {
-        forEachInDatabase(first, newer.lowerTierUpTo(), events);
+      try (EventReader newer = segments.read(id, forEachInDatabase(first, events), Long.MAX_VALUE)) {
         newer.forEach(event -> {
           events.accept(codec.decode(id, event).payload());
           return true;
@@ -117,12 +116,16 @@ public final class StoppedDatabase implements AutoCloseable {
       }
     }
 
-    private void forEachInDatabase(long first, long last, Consumer<Object> events) {
-      database.scan(KeyLayout.event(id, first), KeyLayout.event(id, last), (key, record) -> {
+    /** Returns the next sequence number. The segments' floor cannot end this scan, because it is unknown if the last event is damaged. */
+    private long forEachInDatabase(long first, Consumer<Object> events) {
+      long[] next = {first};
+      database.scan(KeyLayout.event(id, first), KeyLayout.event(id, Long.MAX_VALUE), (key, record) -> {
         byte[] event = Checksum.verify(() -> placeOf("event", key), key, record);
         events.accept(serialization.deserialize(event, PersistentRepr.class).get().payload());
+        next[0] = KeyLayout.sequenceNr(key) + 1;
         return true;
       });
+      return next[0];
     }
 
     private Optional<SnapshotStore.Saved> latest() {
