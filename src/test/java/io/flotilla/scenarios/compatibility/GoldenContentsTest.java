@@ -1,6 +1,7 @@
 package io.flotilla.scenarios.compatibility;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,7 +58,9 @@ class GoldenContentsTest {
       "6, g4, MetersPart; tables/web0",
       "6, files_1, MetersItem",
       "6, flotilla-etcd_1, MetersPart",
-      "6, zk_1, 'countHardLimit=3; count=3,bytes=20'"})
+      "6, zk_1, 'countHardLimit=3; count=3,bytes=20'",
+      "7, meta, given-early",
+      "7, zk_1, SubtreePart; /moved-early; SessionIdFloor"})
   void theSnapshotHasTheRecordsOfItsLevel(int level, String group, String texts) throws Exception {
     try (StoppedDatabase database = open(unpack(level))) {
       assertThat(texts.split("; ")).allMatch(snapshotOf(database, group)::contains);
@@ -73,7 +76,10 @@ class GoldenContentsTest {
       "6, g4, ChangeMeters; TrackRanges; CountRecords; tables/counts0",
       "6, files_1, ChangeMeters; TrackRanges; CountRecords",
       "6, flotilla-etcd_1, ChangeMeters; TrackRanges; CountRecords",
-      "6, zk_1, WriteWithinQuotas; countHardLimit=3; /late-limited/refused"})
+      "6, zk_1, WriteWithinQuotas; countHardLimit=3; /late-limited/refused",
+      "7, meta, given-late",
+      "7, files_1, WithinQuota",
+      "7, zk_1, OpenAt; /moved-early/child; BeginSubtreeImport; /moved-late"})
   void theLogAfterTheSnapshotHasTheCommandsOfItsLevel(int level, String group, String texts) throws Exception {
     try (StoppedDatabase database = open(unpack(level))) {
       assertThat(texts.split("; ")).allMatch(logOf(database, group)::contains);
@@ -95,6 +101,24 @@ class GoldenContentsTest {
     try (StoppedDatabase damaged = open(folder)) {
       assertThatThrownBy(() -> logOf(damaged, "g3")).isInstanceOf(CorruptedDataException.class).hasMessageContaining(".blob");
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.flotilla.scenarios.compatibility.Levels#releasedFromSeven")
+  void aLogBeginsInTheDatabaseAndContinuesInSegments(int level) throws Exception {
+    String segments = GoldenSegment.allIn(unpack(level)).stream().map(GoldenSegment::frames).collect(joining());
+    assertThat(segments).contains(GoldenFolder.SEGMENT_KEY).doesNotContain(GoldenFolder.BLOB_KEY);
+    try (StoppedDatabase database = open(folder)) {
+      assertThat(logOf(database, "g3")).containsSubsequence(GoldenFolder.BLOB_KEY, GoldenFolder.SEGMENT_KEY);
+    }
+  }
+
+  /** The segment was open at the kill. So only the salt tells a start where its frames end. */
+  @ParameterizedTest
+  @MethodSource("io.flotilla.scenarios.compatibility.Levels#releasedFromSeven")
+  void theFramesOfAnEarlierUseFollowTheLastWrites(int level) throws Exception {
+    assertThat(GoldenSegment.allIn(unpack(level))).filteredOn(segment -> segment.frames().contains(GoldenFolder.SEGMENT_KEY))
+        .isNotEmpty().allMatch(segment -> segment.rest().contains("filler"));
   }
 
   private Path unpack(int level) throws IOException {

@@ -1,5 +1,6 @@
 package io.flotilla.scenarios.compatibility;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,13 +27,16 @@ import org.apache.zookeeper.ZooKeeper;
  *
  * <p>What the node stores before its restart is in snapshots, and what it stores afterwards is only in logs. The group
  * g4 has its records on disk, and g2 has no snapshot. From level 3 on, the names of files and the keys of etcd are on
- * disk too. From level 6 on, a part of the log of g3 is in a blob file.
+ * disk too. From level 6 on, a part of the log of g3 is in a blob file. From level 7 on, the rest of that log is in
+ * segments, the newest segment has a reused file, and the import of a subtree is unfinished.
  */
 final class GoldenFolder {
   static final String DATA = "data.zip";
   static final String ANSWERS = "data-answers.jsonl";
   /** Its value is only in a blob file. */
   static final String BLOB_KEY = "x/blob";
+  /** It is written after {@link #BLOB_KEY}, to the same group. */
+  static final String SEGMENT_KEY = "x/segment";
   static final String BACKUP = "backup.gz";
   static final String REPOSITORY = "backups";
   private static final String REPOSITORY_ZIP = "backups.zip";
@@ -41,18 +45,17 @@ final class GoldenFolder {
   private static final String ENCRYPTED_ZIP = "encrypted.zip";
   private static final long MAX_BYTES = 500_000;
 
-  /** Early snapshots and spills, and a small folder. */
+  /** Early snapshots, spills and flushes, and a small folder. */
   private static final String SETTINGS = """
       raft { snapshot-after-size = 16 KiB, retain-log-size = 0 }
       kv { history-size = 64 KiB, records-in-memory = 512 KiB }
       files.chunk-size = 128 KiB
-      persistence.disk-reserve = 0
+      persistence { disk-reserve = 0, memtable-size = 1 MiB, segment-size = 64 KiB }
       zookeeper.enforce-quotas = on
       """;
-  /** Also an early flush, and a slot for each unfinished job. */
+  /** Also a slot for each unfinished job. */
   private static final String WITHOUT_SNAPSHOTS = SETTINGS + """
       raft.snapshot-after-entries = 0
-      persistence.memtable-size = 1 MiB
       mapreduce.slots = 3
       """;
   /** The held threads must leave others for the rest of the node. */
@@ -110,7 +113,7 @@ final class GoldenFolder {
       snapshotGroups(player);
       ZooKeeper client = tree.write(node, "/early");
       fillUntilSnapshot(player, "zk_1", () -> client.setData("/", FILLER.getBytes(UTF_8), -1));
-      snapshotRegisters(player);
+      writeBlobFile(player, SingleNode.dataIn(folder));
       afterRestart = player.expandKept(script("2-after-restart"));
       questions = player.expandKept(script("4-questions"));
     }
@@ -118,7 +121,7 @@ final class GoldenFolder {
     try (GoldenTree tree = new GoldenTree();
         SingleNode node = new SingleNode(folder, level, WITHOUT_SNAPSHOTS, List.of(Debugger.jvmOption(port), MORE_THREADS));
         Player player = node.player()) {
-      writeBlobFile(player, SingleNode.dataIn(folder));
+      snapshotRegisters(player);
       ZooKeeper client = tree.write(node, "/late");
       client.delete("/early/null", -1);
       client.delete("/early-limited/first", -1);
@@ -144,15 +147,27 @@ final class GoldenFolder {
     debugger.holdNode("io.flotilla.kv.transaction.VoteClient", "commit", () -> player.begin(transaction));
   }
 
-  /** Fills the memtable, because the flush at a node's start writes no blob file. */
+  /**
+   * The garbage of another group moves the key's entry from its segment to the database. That group's snapshots then fill the
+   * memtable, because the flush at a node's start writes no blob file.
+   */
   private static void writeBlobFile(Player player, Path data) throws IOException, InterruptedException {
     player.succeed("""
         {"request":"PUT /v1/kv/%s","body":"%s"}""".formatted(URLEncoder.encode(BLOB_KEY, UTF_8), FILLER));
-    String filler = script("fillers").lines().toList().get(FILLED_GROUPS.indexOf("g3"));
-    Await.until("a blob file", () -> {
+    String filler = script("fillers").lines().toList().get(FILLED_GROUPS.indexOf("g1"));
+    Await.until("a blob file with " + BLOB_KEY, () -> {
       player.succeed(filler);
-      return !blobFilesIn(data).isEmpty();
+      return isInBlobFile(data);
     });
+  }
+
+  private static boolean isInBlobFile(Path data) throws IOException {
+    for (Path file : blobFilesIn(data)) {
+      if (Files.readString(file, ISO_8859_1).contains(BLOB_KEY)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static List<Path> blobFilesIn(Path data) throws IOException {
@@ -188,7 +203,10 @@ final class GoldenFolder {
     return player.succeed("{\"request\":\"GET /v1/groups/%s\"}".formatted(group)).getFirst().answer().findValue(field).asLong();
   }
 
-  /** No setting makes this snapshot come earlier. Each write is two changes, and the last ones give it time to be saved. */
+  /**
+   * No setting makes this snapshot come earlier. Each write is two changes, and the last ones give it time to be saved. It also
+   * empties segments for reuse. That must follow the restart, which deletes the spare files.
+   */
   private static void snapshotRegisters(Player player) throws IOException, InterruptedException {
     player.succeed("""
         {"request":"PUT /v1/registers/filler","body":"x"}

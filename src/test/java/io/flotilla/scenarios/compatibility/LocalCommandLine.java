@@ -11,8 +11,8 @@ import picocli.CommandLine;
 final class LocalCommandLine {
   /** The other commands need a process, for its standard output, its working folder or its signals. */
   private static final String SUPPORTED =
-      "(access|groups|shards|moves|balance|transactions|restored|lease|kv (put|cas|append|delete)"
-          + "|nodes(?! ready| ok-to-stop)|mr (?!run|stream)"
+      "(access(?! import-key)|groups|shards|moves|balance|transactions|restored|lease|kv (put|cas|append|delete)"
+          + "|nodes(?! ready| ok-to-stop| prepare-stop| is-removed)|mr (?!run|stream)"
           + "|kv add|table(?! \\S+ export)|register (put|delete|list)|recover).*";
 
   private LocalCommandLine() {}

@@ -32,7 +32,10 @@ class ReleasedFilesTest {
       "5, commands.txt, 8dd25479be4872bc",
       "6, formats.txt, 35e50ad48ec71a2d",
       "6, api.txt, a3fe8c9b24b0e81c",
-      "6, commands.txt, 66648345f5e27957"})
+      "6, commands.txt, 66648345f5e27957",
+      "7, formats.txt, 6518a0c54c5c4ab8",
+      "7, api.txt, e3b0c44298fc1c14",
+      "7, commands.txt, d1a06f0839584012"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -90,7 +93,17 @@ class ReleasedFilesTest {
       "6, examples.zip, aba20fae6c07d036",
       "6, exchanges.jsonl, 65b2f5e8b258367b",
       "6, machine.zip, 86c6d7fa17af1b6c",
-      "6, quarantine.zip, 9b1edc52ae1485f6"})
+      "6, quarantine.zip, 9b1edc52ae1485f6",
+      "7, application.conf, 14891c045849b8bb",
+      "7, backup.gz, d2fd87752626c287",
+      "7, backups.zip, 3e7eebb7c0e6a629",
+      "7, data-answers.jsonl, 8682938d76fe8df2",
+      "7, data.zip, 3eae221e46cb327f",
+      "7, encrypted.zip, 3756b923628addae",
+      "7, examples.zip, 976c7b66a4123ff6",
+      "7, exchanges.jsonl, 1a9e79a68cca9193",
+      "7, machine.zip, 061b4d7b3c13b61d",
+      "7, quarantine.zip, 689b9e47fff54d87"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))
