@@ -8,7 +8,6 @@ import io.flotilla.junit.FlotillaTest;
 import io.flotilla.junit.TestCluster;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.Installation;
-import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.Program;
 import io.flotilla.scenarios.manual.Links;
 import java.io.IOException;
@@ -96,13 +95,14 @@ class ArchiveTest {
   @Tag("slow")
   @Tag("tools")
   void anOrdinaryUserTakesTheTourOfTheReadme() throws Exception {
-    int port = LocalCluster.freePorts(3);
+    ReadmeTour tour = ReadmeTour.prepare(installation, work);
     try {
-      succeed(WITH_CACHE + "./flotilla up --detach --http-port " + port);
+      succeed(WITH_CACHE + tour.start());
       assertThat(cachesOf(work)).containsExactlyInAnyOrder("cli.aot", "node.aot");
 
-      assertThat(succeed(WITH_CACHE + tour(port)))
-          .contains("{\"version\":1,", "hello", "\"status\":412", "\"length\":11", "\"leader\"");
+      assertThat(succeed(WITH_CACHE + tour.commands()))
+          .contains("greeting\netcd\n", "\nzookeeper\n", "\n# Files\n", "{\"version\":1,", "hello", "\"status\":412");
+      assertThat(work.resolve("backups")).isNotEmptyDirectory();
       assertThat(work.resolve("words/part-r-00000")).isNotEmptyFile();
 
       ProcessHandle leader = leaderOfG1();
@@ -112,7 +112,7 @@ class ArchiveTest {
           ./flotilla kv get greeting
           ./flotilla up --detach > /dev/null
           ./flotilla bench --warmup 0ms --duration 3s --timeout 60s --connections 4 --read-share 0 >&2
-          """)).isEqualTo("hello world");
+          """)).isEqualTo("hello");
     } finally {
       installation.run(work, WITH_CACHE + "./flotilla down");
     }
@@ -191,15 +191,6 @@ class ArchiveTest {
         offer flotilla node --conf
         """);
     assertThat(out.lines()).containsExactly("simulate", "scan", "--detach", "--config");
-  }
-
-  /** The blocks of commands in the README's tour, for a cluster whose first node has this port. */
-  private static String tour(int port) throws IOException {
-    String readme = Files.readString(installation.home().resolve("README.md"));
-    String section = readme.replaceFirst("(?s).*\n## A tour\n(.*?)\n## .*", "$1");
-    String commands = Pattern.compile("(?s)```\n(.*?)```").matcher(section).results().map(block -> block.group(1))
-        .collect(Collectors.joining());
-    return Pattern.compile(":808(\\d)").matcher(commands).replaceAll(url -> ":" + (port + Integer.parseInt(url.group(1))));
   }
 
   private ProcessHandle leaderOfG1() throws Exception {
