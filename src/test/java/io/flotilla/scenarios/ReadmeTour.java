@@ -25,7 +25,7 @@ final class ReadmeTour {
   private static final Map<String, Integer> DEFAULT_PORTS =
       Map.of("--http-port", 8080, "--etcd-port", 2379, "--zookeeper-port", 2181, "--s3-port", 9000);
   private static final int NODES = 3;
-  /** The user may not read the folders of the build, so it gets copies. ZooKeeper's script only starts this class. */
+  /** ZooKeeper's script only starts this class. */
   private static final String CLIENTS = """
       export AWS_EC2_METADATA_DISABLED=true HOME=$PWD PATH=$PWD/clients:$PATH
       zkCli.sh() { "$JAVA_HOME/bin/java" -cp 'clients/*' org.apache.zookeeper.ZooKeeperMain -timeout 40000 "$@"; }
@@ -41,7 +41,7 @@ final class ReadmeTour {
     DEFAULT_PORTS.keySet().forEach(option -> ports.put(option, first + NODES * ports.size()));
   }
 
-  /** Skips the calling test if a client is missing, unless a variable requires it. */
+  /** The user gets copies of the clients, because it may not read the build's folders. Skips the calling test if a client is missing. */
   static ReadmeTour prepare(Installation installation, Path work) throws IOException, InterruptedException {
     EtcdPrograms.assumeEtcd();
     assumeTrue(System.getenv().containsKey("FLOTILLA_REQUIRE_S3_CLIENTS") || installation.run(work, "command -v aws").status() == 0,

@@ -17,8 +17,8 @@ import scala.runtime.BoxedUnit;
  */
 public final class PekkoLogger extends Slf4jLogger {
   /**
-   * The settings that put this logger into an actor system. With {@code use-slf4j}, Pekko would add its own too. At the end of a
-   * stop, Pekko prints to standard output instead, and would warn there of the connections that the stop has aborted.
+   * The settings that put this logger into an actor system. With {@code use-slf4j}, Pekko would add its own too. Before this
+   * logger starts and after it stops, Pekko prints to standard output. It would warn there of the connections that a stop has aborted.
    */
   public static final Config CONFIG = ConfigFactory.parseString("""
       pekko {

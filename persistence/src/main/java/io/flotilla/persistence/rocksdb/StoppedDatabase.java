@@ -116,7 +116,7 @@ public final class StoppedDatabase implements AutoCloseable {
       }
     }
 
-    /** Returns the next sequence number. The segments' floor cannot end this scan, because it is unknown if the last event is damaged. */
+    /** Returns the next sequence number. It scans to the end, because damage to the last event would hide where the segments take over. */
     private long forEachInDatabase(long first, Consumer<Object> events) {
       long[] next = {first};
       database.scan(KeyLayout.event(id, first), KeyLayout.event(id, Long.MAX_VALUE), (key, record) -> {
