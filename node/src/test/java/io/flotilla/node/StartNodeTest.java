@@ -94,6 +94,16 @@ class StartNodeTest {
   }
 
   @Test
+  void returnsFreedNativeMemoryIfTheSystemHasGlibc() throws Exception {
+    Path libraries = Path.of("/proc/self/maps");
+    boolean hasGlibc = Files.exists(libraries) && Files.readString(libraries, StandardCharsets.ISO_8859_1).contains("/libc.so.6");
+    String enabled = "Periodic native trim enabled";
+
+    assertThat(succeed("-Xlog:trimnative", Map.of()).contains(enabled)).isEqualTo(hasGlibc);
+    assertThat(succeed("-Xlog:trimnative", Map.of("JAVA_TOOL_OPTIONS", "-XX:TrimNativeHeapInterval=0"))).doesNotContain(enabled);
+  }
+
+  @Test
   void aWrongOptionIsReportedOnce() throws Exception {
     Result result = start("-Xmxhuge", Map.of());
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** What one node uses at one moment. */
 public record Usage(String host, long pid, long timeNanos, Map<Resource, Double> amounts) {
   private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+  private static final String COMMANDS = "GC.class_histogram\nVM.native_memory\nSystem.native_heap_info\n";
   private static final double KIB_IN_MIB = 1024;
   private static final double BYTES_IN_MIB = 1024 * 1024;
 
@@ -30,10 +31,10 @@ public record Usage(String host, long pid, long timeNanos, Map<Resource, Double>
     try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
       openFiles = descriptors.count();
     }
-    Path commands = Files.writeString(Files.createTempFile("usage", ".commands"), "GC.class_histogram\nVM.native_memory\n");
+    Path commands = Files.writeString(Files.createTempFile("usage", ".commands"), COMMANDS);
     String jvm = Shell.run(JCMD, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", host.node().pid(), "-f", commands);
     Files.delete(commands);
-    Files.writeString(details, jvm);
+    Files.writeString(details, jvm + status);
     double heapKib = number(jvm, "Java Heap \\(reserved=\\d+KB, committed=(\\d+)KB");
     return new Usage(host.name(), host.node().pid(), Time.nowNanos(), Map.of(
         Resource.LIVE_HEAP, number(jvm, "Total +\\d+ +(\\d+)") / BYTES_IN_MIB,
