@@ -92,7 +92,20 @@ final class Assignment {
     Set<Integer> taken = draft.attempts.values().stream().filter(attempt -> !attempt.cancelled()).map(attempt -> attempt.id().task())
         .filter(task -> task.jobId().equals(job.id()) && task.phase() == phase).map(TaskId::number)
         .collect(Collectors.toCollection(HashSet::new));
-    return IntStream.range(0, record.tasks()).filter(task -> !record.isDone(task) && !taken.contains(task));
+    Set<Integer> waiting = draft.attemptCounts.keySet().stream()
+        .filter(task -> task.jobId().equals(job.id()) && task.phase() == phase && free.keySet().stream().noneMatch(node -> mayRun(task, node)))
+        .map(TaskId::number).collect(Collectors.toCollection(HashSet::new));
+    return IntStream.range(0, record.tasks()).filter(task -> !record.isDone(task) && !taken.contains(task) && !waiting.contains(task));
+  }
+
+  /**
+   * A task returns to a node where it has failed only after it has failed on all. A broken node, such as one with a full disk, always has a free
+   * slot, so it would otherwise use up the task's attempts while the other nodes are busy.
+   */
+  private boolean mayRun(TaskId task, String node) {
+    Set<String> failedOn = draft.attemptCounts(task).failedOn();
+    return !failedOn.contains(node)
+        || draft.workers.values().stream().allMatch(worker -> worker.slots() == 0 || failedOn.contains(worker.site().node()));
   }
 
   /** A slot never waits for local input. Without any, it gets the first idle task. */
@@ -106,7 +119,8 @@ final class Assignment {
     if (job.spec().input().stream().noneMatch(input -> input.startsWith(JobSpec.OBJECTS))) {
       return Optional.empty();
     }
-    return localityByJob.computeIfAbsent(job.number(), _ -> new Locality(running)).best(idle, free)
+    return localityByJob.computeIfAbsent(job.number(), _ -> new Locality(running))
+        .best(idle, free, match -> mayRun(new TaskId(job.id(), Phase.MAP, match.task()), match.node()))
         .map(match -> new Choice(new TaskId(job.id(), Phase.MAP, match.task()), match.node(), false));
   }
 
@@ -128,12 +142,13 @@ final class Assignment {
   /** Chooses a node for an attempt. Avoids the node where the task last failed or its output was lost, because it may have caused the problem. */
   private Choice place(Stage.Running running, TaskId task) {
     PhaseRecord phase = task.phase() == Phase.MAP ? running.map() : running.reduce();
-    return new Choice(task, bestNode(phase.failure(task.number()).lastNode(), inputBytes(running, task)), false);
+    return new Choice(task, bestNode(running, task, phase.failure(task.number()).lastNode()), false);
   }
 
   /** Chooses a node with a free slot: first one other than {@code avoided}, then the one with the most input, then the one with the most slots. */
-  private String bestNode(String avoided, Map<String, Long> inputBytes) {
-    return free.entrySet().stream().min(Comparator
+  private String bestNode(Stage.Running running, TaskId task, String avoided) {
+    Map<String, Long> inputBytes = inputBytes(running, task);
+    return free.entrySet().stream().filter(node -> mayRun(task, node.getKey())).min(Comparator
         .<Map.Entry<String, Integer>, Boolean>comparing(node -> avoided.equals(node.getKey()))
         .thenComparingLong(node -> -inputBytes.getOrDefault(node.getKey(), 0L))
         .thenComparingInt(node -> -node.getValue())).orElseThrow().getKey();
@@ -158,15 +173,14 @@ final class Assignment {
         .filter(attempt -> attempt.id().task().jobId().equals(job.id()) && attempt.id().task().phase() == phase)
         .filter(attempt -> isStraggler(attempt, medianMillis))
         .min(Comparator.comparingLong(AttemptState::startedMillis))
-        .map(attempt -> new Choice(attempt.id().task(),
-            bestNode(attempt.node(), inputBytes(running, attempt.id().task())), true));
+        .map(attempt -> new Choice(attempt.id().task(), bestNode(running, attempt.id().task(), attempt.node()), true));
   }
 
   private boolean isStraggler(AttemptState attempt, long medianMillis) {
     long elapsedMillis = draft.now.millis() - attempt.startedMillis();
     double fraction = attempt.progress().fraction();
     boolean soonDone = fraction > 0 && elapsedMillis * (1 - fraction) / fraction < medianMillis;
-    boolean elsewhere = free.keySet().stream().anyMatch(node -> !node.equals(attempt.node()));
+    boolean elsewhere = free.keySet().stream().anyMatch(node -> !node.equals(attempt.node()) && mayRun(attempt.id().task(), node));
     return !attempt.cancelled() && elsewhere && !soonDone && elapsedMillis >= draft.settings.backupAfterMillis()
         && elapsedMillis >= STRAGGLER_FACTOR * medianMillis
         && draft.isWanted(attempt.id().task()) && draft.live(attempt.id().task()).count() == 1;

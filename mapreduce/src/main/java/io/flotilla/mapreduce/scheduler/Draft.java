@@ -113,6 +113,10 @@ final class Draft {
     return attemptCounts.getOrDefault(task, AttemptCounts.NONE);
   }
 
+  void failedOn(TaskId task, String node) {
+    attemptCounts.put(task, attemptCounts(task).withFailureOn(node));
+  }
+
   void cancel(AttemptState attempt) {
     attempts.put(attempt.id(), attempt.withCancelled());
     effect(new SchedulerEffect.Cancel(attempt.node(), attempt.id()));

@@ -25,6 +25,7 @@ final class Failures {
       draft.decide(task.jobId(), JobResult.failed("%s failed on %s%s: %s".formatted(name(task), node, at(failed.at()), failed.reason())));
       return;
     }
+    draft.failedOn(task, node);
     draft.changeOrFail(task.jobId(), new JobChange.AttemptFailed(attempt, node, failed.reason(), failed.at()));
     TaskFailure failure = failure(draft, task);
     JobOptions options = draft.jobs().find(task.jobId()).orElseThrow().spec().options();

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -34,11 +35,12 @@ final class Locality {
    *
    * @return empty if no free node stores input of an idle task. The node where a task has last failed does not count
    */
-  Optional<Match> best(List<Integer> idleTasks, Map<String, Integer> freeSlots) {
+  Optional<Match> best(List<Integer> idleTasks, Map<String, Integer> freeSlots, Predicate<Match> allowed) {
     List<Match> open = idleTasks.stream().flatMap(task -> matches.get(task).stream()).toList();
     Map<String, Double> supply = open.stream().collect(Collectors.groupingBy(Match::node, Collectors.summingDouble(Match::share)));
     return open.stream()
         .filter(match -> freeSlots.containsKey(match.node()) && !match.node().equals(map.failure(match.task()).lastNode()))
+        .filter(allowed)
         .min(Comparator.<Match>comparingDouble(match -> -match.share())
             .thenComparingInt(match -> -freeSlots.get(match.node()))
             .thenComparingDouble(match -> supply.get(match.node()))
