@@ -131,13 +131,21 @@ final class Rounds {
   }
 
   private Map<Service, Duration> awaitRecovery(String cause, long sinceNanos, Duration limit) throws IOException, InterruptedException {
-    boolean hasRecovered = Time.holdsWithin(limit, () -> lateClients(sinceNanos).isEmpty() && cluster.unready().isEmpty());
+    List<String> late = new ArrayList<>();
+    boolean hasRecovered = Time.holdsWithin(limit, () -> {
+      late.clear();
+      late.addAll(load.lateClients(sinceNanos, List.of()));
+      if (late.isEmpty()) {
+        late.addAll(cluster.unready());
+      }
+      return late.isEmpty();
+    });
     checkNodes();
     if (hasRecovered) {
       recovery.pass();
     } else {
-      recovery.fail("after %s, which ended at %s. Nodes that are not ready: %s%n%s".formatted(cause, Time.text(sinceNanos), cluster.unready(),
-          String.join("\n", lateClients(sinceNanos))));
+      recovery.fail("after %s, which ended at %s. Late at the limit:%n%s%nNodes that are not ready now: %s".formatted(cause, Time.text(sinceNanos),
+          String.join("\n", late), cluster.unready()));
     }
     Map<Service, Duration> times = new EnumMap<>(Service.class);
     for (Worker worker : load.workers()) {
@@ -145,10 +153,6 @@ final class Rounds {
     }
     waiting(sinceNanos).forEach(worker -> times.remove(worker.service()));
     return times;
-  }
-
-  private List<String> lateClients(long sinceNanos) {
-    return load.lateClients(sinceNanos, List.of());
   }
 
   private List<Worker> waiting(long sinceNanos) {
