@@ -99,13 +99,12 @@ final class Assignment {
   }
 
   /**
-   * A task returns to a node where it has failed only after it has failed on all. A broken node, such as one with a full disk, always has a free
-   * slot, so it would otherwise use up the task's attempts while the other nodes are busy.
+   * A task returns to a node where it has failed only after all others had their turn. A broken node, such as one with a full disk, always has a
+   * free slot, so it would otherwise use up the task's attempts while the other nodes are busy.
    */
   private boolean mayRun(TaskId task, String node) {
     Set<String> failedOn = draft.attemptCounts(task).failedOn();
-    return !failedOn.contains(node)
-        || draft.workers.values().stream().allMatch(worker -> worker.slots() == 0 || failedOn.contains(worker.site().node()));
+    return !failedOn.contains(node) || !draft.hasSlotsOutside(failedOn);
   }
 
   /** A slot never waits for local input. Without any, it gets the first idle task. */

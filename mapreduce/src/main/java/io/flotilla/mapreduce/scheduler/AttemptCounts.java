@@ -1,13 +1,14 @@
 package io.flotilla.mapreduce.scheduler;
 
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * Counts the attempts of an unfinished task that this coordinator started.
  *
- * @param failedOn nodes where the task has failed, as far as this coordinator has heard
+ * @param failedOn nodes where the task has failed in this round, as far as this coordinator has heard
  */
 record AttemptCounts(int started, int retries, int backups, SortedSet<String> failedOn) {
   static final AttemptCounts NONE = new AttemptCounts(0, 0, 0, Collections.emptySortedSet());
@@ -16,9 +17,7 @@ record AttemptCounts(int started, int retries, int backups, SortedSet<String> fa
     return new AttemptCounts(started + 1, retries + (isRetry ? 1 : 0), backups + (isBackup ? 1 : 0), failedOn);
   }
 
-  AttemptCounts withFailureOn(String node) {
-    SortedSet<String> more = new TreeSet<>(failedOn);
-    more.add(node);
-    return new AttemptCounts(started, retries, backups, Collections.unmodifiableSortedSet(more));
+  AttemptCounts withFailedOn(Set<String> nodes) {
+    return new AttemptCounts(started, retries, backups, Collections.unmodifiableSortedSet(new TreeSet<>(nodes)));
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -113,8 +114,16 @@ final class Draft {
     return attemptCounts.getOrDefault(task, AttemptCounts.NONE);
   }
 
+  /** If the task has now failed on all nodes, a new round begins with this failure. */
   void failedOn(TaskId task, String node) {
-    attemptCounts.put(task, attemptCounts(task).withFailureOn(node));
+    Set<String> nodes = new TreeSet<>(attemptCounts(task).failedOn());
+    nodes.add(node);
+    attemptCounts.put(task, attemptCounts(task).withFailedOn(hasSlotsOutside(nodes) ? nodes : Set.of(node)));
+  }
+
+  /** Whether another worker takes tasks, now or when its slots are free. */
+  boolean hasSlotsOutside(Set<String> nodes) {
+    return workers.values().stream().anyMatch(worker -> worker.slots() > 0 && !nodes.contains(worker.site().node()));
   }
 
   void cancel(AttemptState attempt) {

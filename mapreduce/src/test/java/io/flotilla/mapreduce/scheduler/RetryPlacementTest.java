@@ -54,6 +54,21 @@ class RetryPlacementTest {
   }
 
   @Test
+  void aTaskThatHasFailedOnAllNodesWaitsForItsNextTurnToo() {
+    Office office = new Office(2, 1, 2, 1);
+    office.submit("a");
+    office.fail(on(office, "n2"));
+    office.done(on(office, "n1"));
+    office.submit("b");
+    AttemptId second = on(office, "n1");
+    assertThat(second.task().toString()).isEqualTo("job-1/m-00001");
+
+    office.fail(second);
+
+    assertThat(office.runningTasks()).containsExactly("job-2/m-00000", "job-2/m-00001");
+  }
+
+  @Test
   void localInputDoesNotDrawATaskBackToABrokenNode() {
     var range = new InputRange.ObjectRange(new ObjectVersion(new ObjectPlace("b", "k"), 1, 9), true, 0, 9, new TreeMap<>(Map.of("n1", 9L, "n2", 9L)));
     Office office = new Office(3, 1, 0, 1);
