@@ -56,6 +56,14 @@ record LinuxProcess(long pid, long parent, long session, boolean isFork, long rs
     return bytesIn(read(pid, "status"), "RssAnon", "RssShmem", "VmSwap");
   }
 
+  /**
+   * The private pages of a process that has started a program, and 0 for a fork. Only forks share such pages, so a sum over
+   * processes counts none twice.
+   */
+  long programBytes() {
+    return isForkNow() ? 0 : bytesIn(read(pid, "status"), "RssAnon", "VmSwap");
+  }
+
   /** Like {@link #heldBytes}, but a shared page is divided among its processes. Slow, because the kernel visits each page. */
   long proportionalBytes() {
     if (usesMemoryOfParent()) {
@@ -70,12 +78,16 @@ record LinuxProcess(long pid, long parent, long session, boolean isFork, long rs
    * parent, because it begins without the pages of mapped files.
    */
   private boolean usesMemoryOfParent() {
-    if (!of(pid).map(LinuxProcess::isFork).orElse(false)) {
+    if (!isForkNow()) {
       return false;
     }
     String own = read(pid, "status");
     String parents = read(parent, "status");
     return bytesIn(own, "VmSize") == bytesIn(parents, "VmSize") && bytesIn(own, "RssFile") == bytesIn(parents, "RssFile");
+  }
+
+  private boolean isForkNow() {
+    return of(pid).map(LinuxProcess::isFork).orElse(false);
   }
 
   /** Adds up lines such as {@code RssAnon: 120 kB}. A missing line counts as 0. */

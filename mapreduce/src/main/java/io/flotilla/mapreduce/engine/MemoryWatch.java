@@ -84,7 +84,7 @@ final class MemoryWatch implements AutoCloseable {
     return bytes - usedBytes;
   }
 
-  /** Takes the slow measurement only if the quick one, which counts shared pages repeatedly, leaves a doubt. */
+  /** Takes the slow measurement only if the quick upper and lower bounds leave a doubt. On busy cores, a task grows much during it. */
   private static long usedBytes(List<LinuxProcess> members, long limitBytes) {
     long sumBytes = 0;
     long largestBytes = 0;
@@ -95,6 +95,10 @@ final class MemoryWatch implements AutoCloseable {
     }
     if (sumBytes <= limitBytes || largestBytes > limitBytes) {
       return sumBytes;
+    }
+    long programBytes = members.stream().mapToLong(LinuxProcess::programBytes).sum();
+    if (programBytes > limitBytes) {
+      return programBytes;
     }
     // A process that ends during a measurement leaves its share to the others, so that share may count twice.
     long firstBytes = proportionalBytes(members);
