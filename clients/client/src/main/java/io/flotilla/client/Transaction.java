@@ -23,8 +23,12 @@ import java.util.stream.Stream;
  */
 public final class Transaction {
   private static final Pattern NUMBER = Pattern.compile("[ \t\r\n]*([+-]?[0-9]+)[ \t\r\n]*");
+  /** The most that a batch over several groups may read. */
+  private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
 
   private final Transport transport;
+  /** Keys that one batch has read for this run, so they fit together. */
+  private final Map<String, Optional<Entry>> snapshot;
   private final Map<String, Optional<byte[]>> read = new HashMap<>();
   private final List<Check> unchanged = new ArrayList<>();
   private final List<Check> required = new ArrayList<>();
@@ -33,8 +37,9 @@ public final class Transaction {
   private Optional<NotAppliedException> refusal = Optional.empty();
   private boolean hasEnded;
 
-  Transaction(Transport transport) {
+  Transaction(Transport transport, Map<String, Optional<Entry>> snapshot) {
     this.transport = transport;
+    this.snapshot = snapshot;
   }
 
   /** The value of the key. A second read of the same key needs no request. */
@@ -51,14 +56,18 @@ public final class Transaction {
   public List<Optional<byte[]>> getAll(List<String> keys) {
     checkRunning();
     Map<String, CompletableFuture<Optional<Entry>>> calls = new LinkedHashMap<>();
-    keys.stream().filter(key -> !read.containsKey(key)).distinct()
-        .forEach(key -> calls.put(key, transport.send(Operation.get(key).request(Result::entry))));
+    keys.stream().filter(key -> !read.containsKey(key)).distinct().forEach(key -> calls.put(key, startRead(key)));
     calls.forEach((key, call) -> {
       Optional<Entry> entry = awaitRead(call);
       unchanged.add(entry.map(found -> Check.revision(key, found.revision())).orElseGet(() -> Check.absent(key)));
       read.put(key, entry.map(Entry::value));
     });
     return keys.stream().map(key -> withOwnWrites(key, read.get(key)).map(byte[]::clone)).toList();
+  }
+
+  private CompletableFuture<Optional<Entry>> startRead(String key) {
+    return snapshot.containsKey(key) ? CompletableFuture.completedFuture(snapshot.get(key))
+        : transport.send(Operation.get(key).request(Result::entry));
   }
 
   /** All keys with this prefix, in order. The transaction also conflicts with a key that another client inserts there. */
@@ -197,11 +206,23 @@ public final class Transaction {
     return check < unchanged.size();
   }
 
-  /** Empty if there is nothing to commit: a single linearizable read was true at its own moment. */
+  /** The keys that this run has read, if it has done nothing else, and their values fit into a batch. Otherwise none. */
+  List<String> keysForSnapshot() {
+    boolean isReader = writes.isEmpty() && required.isEmpty() && !hasScanned();
+    long bytes = read.values().stream().flatMap(Optional::stream).mapToLong(value -> value.length).sum();
+    return isReader && bytes <= MAX_SNAPSHOT_BYTES ? List.copyOf(read.keySet()) : List.of();
+  }
+
+  private boolean hasScanned() {
+    return unchanged.size() > read.size();
+  }
+
+  /** Empty if there is nothing to commit: a single linearizable read, or the snapshot, was true at its own moment. */
   Optional<Batch> batch(boolean commits) {
     if (commits && !(writes.isEmpty() && required.isEmpty())) {
       return Optional.of(Batch.when(Stream.concat(unchanged.stream(), required.stream()).toList()).then(writes));
     }
-    return unchanged.size() <= 1 ? Optional.empty() : Optional.of(Batch.when(unchanged));
+    boolean isOneRead = unchanged.size() <= 1 || (!hasScanned() && snapshot.keySet().containsAll(read.keySet()));
+    return isOneRead ? Optional.empty() : Optional.of(Batch.when(unchanged));
   }
 }

@@ -4,6 +4,9 @@ import io.flotilla.client.NotAppliedException.Reason;
 import io.flotilla.client.internal.Backoff;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -36,8 +39,9 @@ final class Transactions {
   /** Blocks. Once {@code isWanted} is false, no commit starts. */
   static <T> T run(Transport transport, Function<Transaction, T> function, BooleanSupplier isWanted) {
     long deadlineNanos = System.nanoTime() + transport.timeout().toNanos();
+    List<String> expectedKeys = List.of();
     for (int conflicts = 0; System.nanoTime() - deadlineNanos < 0; conflicts++) {
-      Transaction transaction = new Transaction(transport);
+      Transaction transaction = new Transaction(transport, snapshotOf(transport, expectedKeys));
       T result = null;
       Optional<RuntimeException> thrown = Optional.empty();
       try {
@@ -57,10 +61,34 @@ final class Transactions {
         }
         return result;
       }
+      expectedKeys = transaction.keysForSnapshot();
       LockSupport.parkNanos(BETWEEN_RUNS.nanosAfter(conflicts));
     }
     throw new NotAppliedException(Reason.UNAVAILABLE,
         "transaction: other writers have changed its keys in each run for " + transport.timeout().toMillis() + " ms");
+  }
+
+  /**
+   * Reads the keys in one batch, which waits for its turn among the writers. Separate reads of many busy keys would rarely stay
+   * unchanged until their check. Empty if the store refuses the batch as too large.
+   */
+  private static Map<String, Optional<Entry>> snapshotOf(Transport transport, List<String> keys) {
+    Map<String, Optional<Entry>> snapshot = new HashMap<>();
+    if (keys.isEmpty()) {
+      return snapshot;
+    }
+    try {
+      Batch gets = Batch.of(keys.stream().map(Operation::get).toList());
+      List<Result> results = Futures.await(transport.send(gets.request("transaction"))).results();
+      for (int i = 0; i < keys.size(); i++) {
+        snapshot.put(keys.get(i), results.get(i).entry());
+      }
+    } catch (NotAppliedException e) {
+      if (e.reason() != Reason.INVALID) {
+        throw e;
+      }
+    }
+    return snapshot;
   }
 
   /** Returns false if the reads are outdated. */
