@@ -160,16 +160,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Without a toolchain, the next plugin would run whichever java is on the PATH. -->
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId>
-        <configuration><useJdk>Never</useJdk></configuration>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <dependencies>
           <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
         </dependencies>
-        <configuration><executable>java</executable></configuration>
+        <configuration><executable>${jdk.bin}java</executable></configuration>
         <executions>
           <execution>
             <id>error-prone</id><phase>pre-integration-test</phase><goals><goal>exec</goal></goals>

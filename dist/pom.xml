@@ -93,17 +93,12 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Without a toolchain, the next plugin would run whichever jlink is on the PATH. -->
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId>
-            <configuration><useJdk>Never</useJdk></configuration>
-          </plugin>
-          <plugin>
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
                 <phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <executable>${jdk.bin}jlink</executable>
                   <arguments>
                     <argument>@src/assembly/jlink.options</argument>
                     <argument>--output=${project.build.directory}/runtime</argument>

@@ -24,7 +24,7 @@
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <jackson.version>2.23.1</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -33,40 +33,44 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <jagged.version>1.0.0</jagged.version>
     <xz.version>1.13</xz.version>
-    <zstd.version>1.6.0-2</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <netty.version>4.2.22.Final</netty.version>
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <!-- The tests compare the port with this server. 3.9.7 answers SASL, missed events and internal opcodes in other ways. -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <jetcd.version>0.8.6</jetcd.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <logback.version>1.6.10</logback.version>
+    <!-- flotilla-junit and flotilla-testkit pass this version on to projects that use JUnit 5. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
-    <httpclient.version>5.6.3</httpclient.version>
-    <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
+    <httpclient.version>5.7</httpclient.version>
+    <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <snakeyaml.version>3.0.1</snakeyaml.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
     <shedlock.version>7.12.0</shedlock.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/base/target</javac.archive.directory>
+    <toolchain.phase>validate</toolchain.phase>
+    <!-- What comes before the name of a JDK's program. A toolchain finds the program by its name alone. -->
+    <jdk.bin/>
     <client.shade.phase>package</client.shade.phase>
     <client.jar.always>true</client.jar.always>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- Tests whose time goes into starting things gain from -XX:TieredStopAtLevel=1; those that compute for long would lose. -->
     <surefire.jit>-XX:+TieredCompilation</surefire.jit>
     <!-- Pekko's limits for probes and for the start of an actor system are a few seconds, which is little on a busy machine. -->
@@ -244,12 +248,12 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <!-- These two keep their jars out of the folder from which the launcher takes its class path. -->
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version>
           <configuration><outputDirectory>${project.build.directory}/attached</outputDirectory></configuration>
         </plugin>
         <plugin>
@@ -262,10 +266,10 @@
             <quiet>true</quiet>
           </configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <configuration>
             <fork>true</fork>
             <parameters>true</parameters>
@@ -286,7 +290,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${surefire.argLine}</argLine>
             <forkedProcessTimeoutInSeconds>${surefire.timeout}</forkedProcessTimeoutInSeconds>
@@ -315,12 +319,23 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
+        <!-- Once for a build is enough, and this module comes first. -->
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <!-- Finds an installed JDK by itself: Maven may run on an older one. The goal is not marked as thread-safe, but it only
-                 reads after the first module. So .mvn/jvm.config turns off the warning that each module would get. -->
-            <goals><goal>select-jdk-toolchain</goal></goals>
+            <goals><goal>enforce</goal></goals>
+            <configuration><rules><requireMavenVersion><version>[3.10,)</version></requireMavenVersion></rules></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
+        <executions>
+          <execution>
+            <!-- Finds an installed JDK by itself, if Maven runs on an older one. Maven then warns that the goal is not marked as
+                 thread-safe, but it only reads after the first module. -->
+            <phase>${toolchain.phase}</phase><goals><goal>select-jdk-toolchain</goal></goals>
             <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
@@ -345,7 +360,7 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
         <executions>
           <execution>
             <!-- For the modules with a main class: the jars that they need, in one folder. -->
@@ -365,7 +380,7 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
         <configuration>
           <java>
             <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/test/shared/**/*.java</include></includes>
@@ -402,6 +417,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Maven's own JDK needs no toolchain. The paths keep the plugins from running another JDK's programs from the PATH. -->
+      <id>own-jdk</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties>
+        <toolchain.phase>none</toolchain.phase>
+        <jdk.bin>${java.home}/bin/</jdk.bin>
+        <maven.compiler.executable>${jdk.bin}javac</maven.compiler.executable>
+      </properties>
+    </profile>
     <profile>
       <!-- Gives each library a jar of sources and one of Javadoc. -->
       <id>release</id>
@@ -481,10 +506,6 @@
               <compilerArgs combine.self="override"/>
             </configuration>
             <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId>
-            <executions><execution><id>default</id><phase>none</phase></execution></executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>

@@ -100,7 +100,7 @@ find_java() {
 }
 
 fetch_libraries() { # folder in lib with a pom.xml, file for the class path, further options of Maven
-  mvn -q -f "$ROOT/benchmarks/lib/$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+  mvn -q -f "$ROOT/benchmarks/lib/$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
     -Dmdep.outputFile="$2" "${@:3}" >&2
 }
 

@@ -20,7 +20,7 @@
   <build>
     <plugins>
       <!-- Otherwise "mvn spotless:apply" does not find the plugin, because Maven looks for it in this module. -->
-      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version></plugin>
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version></plugin>
     </plugins>
   </build>
 </project>

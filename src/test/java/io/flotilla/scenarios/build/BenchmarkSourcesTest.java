@@ -52,7 +52,7 @@ class BenchmarkSourcesTest {
 
   private String librariesOf(String folder) throws IOException, InterruptedException {
     Path list = scratch.resolve(folder + ".classpath");
-    List<String> arguments = new ArrayList<>(List.of("org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
+    List<String> arguments = new ArrayList<>(List.of("org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
         "-Dmdep.outputFile=" + list));
     if (PROFILES.containsKey(folder)) {
       arguments.add("-P" + PROFILES.get(folder));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
@@ -154,9 +155,10 @@ public final class ApiContract {
     Schema schema = SCHEMAS.computeIfAbsent(described, node -> {
       JsonNode closed = parse(node.toString().replace(COMPONENTS, ID + DEFS));
       close(closed);
-      return REGISTRY.getSchema(closed);
+      return REGISTRY.getSchema(closed.toString());
     });
-    return schema.validate(parse(body)).stream().map(error -> what + " at " + error);
+    // The validator has Jackson 3, so it gets text, not our nodes.
+    return schema.validate(parse(body).toString(), InputFormat.JSON).stream().map(error -> what + " at " + error);
   }
 
   private static Stream<JsonNode> parametersOf(JsonNode pathOrOperation) {
