@@ -93,6 +93,15 @@ end_peers_by() { # signal
   PEER_PIDS=""
 }
 
+# Prints the folder of a JDK 17, for the programs that do not run on Java 25.
+usual_jdk17() {
+  local jdk
+  for jdk in /usr/lib/jvm/*17* "$HOME"/.sdkman/candidates/java/17*; do
+    [ ! -x "$jdk/bin/javac" ] || { echo "$jdk"; return 0; }
+  done
+  return 1
+}
+
 # Prints the path of the Java that the launcher uses. The launcher first builds the jars if necessary.
 find_java() {
   flotilla --version > /dev/null || return

@@ -7,10 +7,7 @@ find_jdk17() {
     [ -x "$JDK/bin/javac" ] || refuse "--jdk = $JDK: must be the folder of a JDK"
     return
   fi
-  for JDK in /usr/lib/jvm/*17* "$HOME"/.sdkman/candidates/java/17*; do
-    [ ! -x "$JDK/bin/javac" ] || return 0
-  done
-  refuse "found no JDK 17 for Spark; name one with --jdk"
+  JDK=$(usual_jdk17) || refuse "found no JDK 17 for Spark; name one with --jdk"
 }
 
 compile() { "$JDK/bin/javac" -proc:none -d "$WORK/classes" -cp "$(cat "$WORK/classpath")" "$@"; } # sources
