@@ -61,6 +61,14 @@
             </configuration>
           </execution>
           <execution>
+            <id>zstd</id><phase>prepare-package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/zstd.xml</descriptor></descriptors>
+              <finalName>zstd-jni-${zstd.version}</finalName>
+              <archive><manifestEntries><Multi-Release>true</Multi-Release></manifestEntries></archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>content</id><phase>prepare-package</phase><goals><goal>single</goal></goals>
             <configuration>
               <descriptors><descriptor>src/assembly/content.xml</descriptor></descriptors>

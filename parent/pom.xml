@@ -20,8 +20,8 @@
     <scala.version>2.13.18</scala.version>
     <pekko.version>1.7.0</pekko.version>
     <kryo.version>5.7.1</kryo.version>
-    <!-- Released versions must still read the files that this one writes before an upgrade is finished. So it is their version. -->
-    <rocksdb.version>10.10.1.1</rocksdb.version>
+    <!-- Released versions, with RocksDB 10.10, must read its files until an upgrade is finished. RollingUpgradeTest checks that. -->
+    <rocksdb.version>11.14.0</rocksdb.version>
     <jackson.version>2.23.1</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <selenium.version>4.55.0</selenium.version>
@@ -38,7 +38,7 @@
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
-    <!-- The tests compare the port with this server. 3.9.7 answers SASL, missed events and internal opcodes in other ways. -->
+    <!-- The tests compare the port with this server. Later ones answer SASL, missed events and internal opcodes in other ways. -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <snappy.version>1.1.10.13</snappy.version>

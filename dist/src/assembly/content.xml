@@ -12,6 +12,7 @@
     <file><source>../node/jvm/start-node</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../node/target/flotilla-node-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>target/zstd-jni-${zstd.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>
     <file><source>../README.md</source></file>
     <file><source>../CHANGELOG.md</source></file>
@@ -23,7 +24,7 @@
     <fileSet>
       <!-- The class path of nodes. -->
       <directory>../node/target/lib</directory><outputDirectory>lib</outputDirectory>
-      <excludes><exclude>rocksdbjni-*</exclude></excludes>
+      <excludes><exclude>rocksdbjni-*</exclude><exclude>zstd-jni-*</exclude></excludes>
     </fileSet>
     <fileSet>
       <directory>../cli/jvm</directory><outputDirectory>conf</outputDirectory>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- RocksDB's jar with only the native libraries for Linux and macOS on x86-64 and ARM64. With all 15 it has 84 MB. -->
+<!-- RocksDB's jar with only the native libraries for Linux and macOS on x86-64 and ARM64. With all 15 it has 101 MB. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
   <id>rocksdb</id>
   <formats><format>jar</format></formats>

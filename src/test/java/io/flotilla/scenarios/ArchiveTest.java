@@ -70,6 +70,18 @@ class ArchiveTest {
 
   @Test
   @Tag("verify")
+  void zstdKeepsItsClassesForNewerJavaAndItsLibrariesForTheSupportedPlatforms() throws IOException {
+    String name = jarsIn("lib").filter(jar -> jar.startsWith("zstd-jni-")).findFirst().orElseThrow();
+    try (JarFile jar = new JarFile(installation.home().resolve("lib").resolve(name).toFile())) {
+      assertThat(jar.isMultiRelease()).isTrue();
+      assertThat(jar.stream().map(JarEntry::getName)).anyMatch(entry -> entry.matches("META-INF/versions/.*\\.class"))
+          .filteredOn(entry -> entry.contains("/libzstd-jni-")).map(entry -> entry.substring(0, entry.lastIndexOf('/')))
+          .containsExactlyInAnyOrder("linux/amd64", "linux/aarch64", "darwin/x86_64", "darwin/aarch64");
+    }
+  }
+
+  @Test
+  @Tag("verify")
   void bothProgramsHaveTheJarsOfTheCheckoutAndEachJarIsThereOnce() {
     assertThat(jarsIn("lib")).containsExactlyInAnyOrderElementsOf(namesOf(Program.NODE.jars()));
     assertThat(jarsIn("lib", "lib/cli")).containsExactlyInAnyOrderElementsOf(namesOf(Program.COMMAND.jars()));
