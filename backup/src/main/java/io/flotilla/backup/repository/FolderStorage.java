@@ -31,7 +31,7 @@ public record FolderStorage(Path root) implements Storage {
     } catch (NoSuchFileException _) {
       return List.of();
     }
-    return items;
+    return List.copyOf(items);
   }
 
   /** Empty if another command has just deleted the file. */

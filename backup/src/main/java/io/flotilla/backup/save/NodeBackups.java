@@ -120,7 +120,7 @@ public final class NodeBackups {
     if (has(EtcdGroup.ID) && plan.choice.withoutEtcd()) {
       lacks.add(Parts.ETCD);
     }
-    return lacks;
+    return List.copyOf(lacks);
   }
 
   private boolean has(String groupId) {

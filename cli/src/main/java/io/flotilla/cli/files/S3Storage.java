@@ -150,7 +150,7 @@ public final class S3Storage implements BucketStorage {
     List<Version> versions = new ArrayList<>();
     try {
       run(() -> calls.versions().list(root.resolve(folder), true, row -> versions.add(versionOf((ListedVersion) row))));
-      return versions;
+      return List.copyOf(versions);
     } catch (StoreRefusal | VersionCalls.Unsupported refusal) {
       if (hasLeftMarker || !versions.isEmpty()) {
         throw new Refused(refusal);

@@ -73,7 +73,7 @@ final class FileStoreStart {
     describe(serving.stream().map(node -> node.entry().s3()).toList()).ifPresent(lines::add);
     provideKey(isAskedFor).ifPresent(key -> lines.addAll(List.of("  access key id:     " + key.id(),
         "  secret access key: " + key.secret(), "  both are in " + file.path())));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private void reportOthers(boolean isFailure) {

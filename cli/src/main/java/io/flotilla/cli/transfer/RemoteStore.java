@@ -82,14 +82,14 @@ final class RemoteStore {
       for (List<Entry> half : halvesOf(entries)) {
         matches.addAll(compare(half));
       }
-      return matches;
+      return List.copyOf(matches);
     }
     JsonNode results = Endpoints.ok(answer).path("results");
     for (int i = 0; i < entries.size(); i++) {
       JsonNode value = results.required(i).path("value");
       matches.add(value.isNull() ? Match.ABSENT : matchOf(entries.get(i), value.binaryValue()));
     }
-    return matches;
+    return List.copyOf(matches);
   }
 
   /**

@@ -74,7 +74,7 @@ final class ReadWindow {
       waiting.remove(admitted.getLast());
       underWay++;
     }
-    return admitted;
+    return List.copyOf(admitted);
   }
 
   /** No read was in progress for a while. The next reads may have larger replies, so the window expects the maximum size again. */

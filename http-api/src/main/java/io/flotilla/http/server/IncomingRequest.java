@@ -46,7 +46,7 @@ record IncomingRequest(RequestParser.Head head, IncomingBody body, CallMemory me
     }
     List<String> values = new ArrayList<>(all.getAll(name));
     values.replaceAll(IncomingRequest::asUtf8);
-    return values;
+    return List.copyOf(values);
   }
 
   /** The decoder gives a character for each byte. */

@@ -32,7 +32,7 @@ final class Boundaries {
       byte[] key = keys.isEmpty() ? new byte[0] : keys.get((int) ((long) keys.size() * partition / reducers));
       boundaries.add(Arrays.copyOf(key, Math.min(key.length, ALL_BOUNDARIES_BYTES / reducers)));
     }
-    return boundaries;
+    return List.copyOf(boundaries);
   }
 
   /** Returns short ranges for the sample, spread evenly over the input. A long range contributes several. */

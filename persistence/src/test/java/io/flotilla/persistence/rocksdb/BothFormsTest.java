@@ -60,7 +60,8 @@ class BothFormsTest {
     try (Journal plain = new Journal(folder.resolve("plain"), "flotilla.persistence.fsync = never");
         Journal tiered = new Journal(folder.resolve("tiered"), setting)) {
       for (int request = 1; request <= REQUESTS; request++) {
-        int id = Math.min(random.nextInt(IDS), random.nextInt(IDS));
+        int highestId = random.nextInt(IDS);
+        int id = Math.min(highestId, random.nextInt(IDS));
         Function<JournalClient, Object> call = randomCall(random, id, lastNumbers);
         assertThat(call.apply(tiered.client)).as("request %d", request).isEqualTo(call.apply(plain.client));
         if (request == REQUESTS / 10) {

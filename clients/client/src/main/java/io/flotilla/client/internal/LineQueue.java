@@ -61,6 +61,6 @@ final class LineQueue {
       }
     }
     freeSlots -= next.isEmpty() ? 0 : 1;
-    return next;
+    return List.copyOf(next);
   }
 }

@@ -86,7 +86,7 @@ final class Leases {
         bytes += scan.key().length;
       }
     }
-    return keys;
+    return List.copyOf(keys);
   }
 
   List<byte[]> keysOf(long id) {

@@ -97,17 +97,17 @@ final class ModelledRange {
 
   /** Returns the page's cursor. */
   private Optional<String> readPage(ReverseScan scan, List<String> found) {
-    switch (untilKnown(() -> client.ask(scan))) {
+    return switch (untilKnown(() -> client.ask(scan))) {
       case KvReply.Scanned(var items, var cursor, _) when scan.withValues() -> {
         items.forEach(item -> found.add(new String(item.value(), UTF_8) + "@" + item.version()));
-        return cursor;
+        yield cursor;
       }
       case KvReply.Listed(var items, var cursor) when !scan.withValues() -> {
         items.stream().map(KvReply.ListedKey.class::cast).forEach(item -> found.add(item.key() + "@" + item.version()));
-        return cursor;
+        yield cursor;
       }
       case KvAnswer other -> throw new LawBroken("Contract", "a reverse scan gets " + other);
-    }
+    };
   }
 
   private KvAnswer write(KvRequest.Write write) {
