@@ -12,7 +12,8 @@ final class IgnoredHeaders {
       TraitHeaders.VERSION, TraitHeaders.MARKER, "x-amz-expiration", "x-amz-restore", "x-amz-restore-output-path",
       "x-amz-archive-status", "x-amz-replication-status", "x-amz-missing-meta", "x-amz-mp-parts-count", "x-amz-tagging-count",
       "x-amz-object-size", "x-amz-abort-date", "x-amz-abort-rule-id", "x-amz-bucket-region", "x-amz-bucket-arn",
-      "x-amz-bucket-location-name", "x-amz-bucket-location-type", "x-amz-access-point-alias", "x-amz-object-version-id");
+      "x-amz-bucket-location-name", "x-amz-bucket-location-type", "x-amz-access-point-alias", "x-amz-object-version-id",
+      "x-amz-multipart-upload-status");
 
   /** These choose how a copy, a checksum or a listing is made, or confirm something that Flotilla never requires. */
   private static final Set<String> OPTIONS = Set.of(WriteCalls.DIRECTIVE, AcceptedHeaders.ALGORITHM, AcceptedHeaders.SDK_ALGORITHM,
