@@ -140,8 +140,9 @@ abstract class LockCases extends BucketFixture {
         .expiration())
         .matches("expiry-date=\".* GMT\", rule-id=\"tmp%20logs\"");
     Await.until("the rules are carried out", () -> keys().equals(List.of("logs", "logs/b", "logs0")));
-    assertThat(other.listMultipartUploads(request -> request.bucket(bucket)).uploads()).map(upload -> upload.key())
-        .containsExactly("logs/a");
+    // A pass comes to the uploads after the objects, perhaps in a later step.
+    Await.until("only the upload that no rule names is left", () -> other.listMultipartUploads(request -> request.bucket(bucket))
+        .uploads().stream().map(upload -> upload.key()).toList().equals(List.of("logs/a")));
     assertThat(other.getBucketLifecycleConfiguration(request -> request.bucket(bucket)).rules()).hasSize(2);
     s3.deleteBucketLifecycle(request -> request.bucket(bucket));
     assertRefused("404 NoSuchLifecycleConfiguration",
