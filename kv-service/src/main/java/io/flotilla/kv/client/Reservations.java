@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /**
  * The groups in which a transaction has keys reserved for its next run. A group ends a reservation at the owner's next request. The last
- * run may send none, for example if it only reads one key. Its keys would then block other writers for half a second. Thread-safe.
+ * run may send none, for example if it only reads one key. Its keys would then block other writers for half a second or more. Thread-safe.
  */
 final class Reservations {
   private final KvClient store;

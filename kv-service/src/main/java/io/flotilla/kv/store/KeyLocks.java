@@ -20,6 +20,8 @@ import java.util.function.IntSupplier;
  */
 final class KeyLocks {
   private static final long RESERVED_MILLIS = 500;
+  private static final long MAX_ADDED_MILLIS = 2_000;
+  private static final int LEVEL_OF_ADDED_TIME = 7;
   /** Each request is compared with all reservations. */
   private static final int MAX_RESERVATIONS = 256;
 
@@ -30,7 +32,7 @@ final class KeyLocks {
   private final CacheHolds cacheHolds;
   private final IntSupplier level;
   private final Map<UUID, Footprint> locked = new LinkedHashMap<>();
-  /** By owner, in the order in which they end. */
+  /** By owner, in the order in which they were made. */
   private final LinkedHashMap<UUID, Reservation> reserved = new LinkedHashMap<>();
   private boolean isHeld;
 
@@ -94,10 +96,15 @@ final class KeyLocks {
   }
 
   void reserve(Claim claim, Footprint footprint, boolean locks) {
-    restore(new Reservation(claim, footprint, locks, revisions.timeMillis() + RESERVED_MILLIS));
+    restore(new Reservation(claim, footprint, locks, revisions.timeMillis() + RESERVED_MILLIS + addedMillis(claim)));
     if (reserved.size() > MAX_RESERVATIONS) {
       reserved.remove(youngest().owner());
     }
+  }
+
+  /** On slow disks, the attempts of a live waiter are far apart. Its age contains the latest of those gaps, so it outlasts the next one. */
+  private long addedMillis(Claim claim) {
+    return level.getAsInt() < LEVEL_OF_ADDED_TIME ? 0 : Math.clamp(claim.ageMillis(), 0, MAX_ADDED_MILLIS);
   }
 
   /** Level 1 takes the earliest reservation among those of one age. Its owner then tries again, and replaces the next. */
@@ -143,9 +150,7 @@ final class KeyLocks {
   }
 
   void expire() {
-    while (!reserved.isEmpty() && reserved.firstEntry().getValue().untilMillis < revisions.timeMillis()) {
-      reserved.pollFirstEntry();
-    }
+    reserved.values().removeIf(reservation -> reservation.untilMillis < revisions.timeMillis());
   }
 
   List<Reservation> reservations() {
