@@ -23,7 +23,10 @@ final class LocalQueue {
   /** Each end of a turn looks at all waiters. Further transactions go to the groups at once. */
   private static final int MAX_WAITERS = 4_096;
   private static final Duration TICK = Duration.ofMillis(100);
-  private static final Duration LONGEST_TURN = Duration.ofMillis(500);
+  /** On slow disks, all turns are long. So the limit of a turn is a multiple of the latest one, between these bounds. */
+  private static final Duration MIN_TURN_LIMIT = Duration.ofMillis(500);
+  private static final Duration MAX_TURN_LIMIT = Duration.ofMillis(2_500);
+  private static final int TURN_LIMIT_FACTOR = 4;
   /** If turns expire, a group may be down. A waiter that does not need that group must not sit out all those turns. */
   private static final Duration LONGEST_STALL = Duration.ofSeconds(1);
 
@@ -36,6 +39,8 @@ final class LocalQueue {
     private long dueTurn;
     /** When the wait began, and later when the turn began. */
     private long sinceNanos;
+    /** From the beginning of the turn until the transaction leaves, even if the turn has expired. */
+    private boolean isRunning;
 
     private Place(KvRequest.Batch batch) {
       use = KeyUses.Use.of(batch);
@@ -49,6 +54,7 @@ final class LocalQueue {
   private final KeyUses held = new KeyUses();
   /** The keys of both holders and waiters. */
   private final KeyUses wanted = new KeyUses();
+  private Duration turnLimit = MIN_TURN_LIMIT;
   private long turns;
   private long lastLeftNanos;
   private boolean isTimerSet;
@@ -93,6 +99,12 @@ final class LocalQueue {
 
   private synchronized List<Place> remove(Place place) {
     lastLeftNanos = time.nanos();
+    // An even longer turn has probably waited for a group that is down.
+    if (place.isRunning && !hasLasted(place, MAX_TURN_LIMIT)) {
+      long nanos = TURN_LIMIT_FACTOR * (time.nanos() - place.sinceNanos);
+      turnLimit = Duration.ofNanos(Math.clamp(nanos, MIN_TURN_LIMIT.toNanos(), MAX_TURN_LIMIT.toNanos()));
+    }
+    place.isRunning = false;
     return forget(place) ? beginTurns() : List.of();
   }
 
@@ -103,6 +115,7 @@ final class LocalQueue {
     for (Place waiter : waiters) {
       if (!held.conflictsWith(waiter.use) && !overdue.conflictsWith(waiter.use)) {
         waiter.sinceNanos = time.nanos();
+        waiter.isRunning = true;
         holders.add(waiter);
         held.add(waiter.use);
         begun.add(waiter);
@@ -125,7 +138,7 @@ final class LocalQueue {
 
   private synchronized List<Place> expire() {
     isTimerSet = false;
-    boolean hasExpired = !drop(holders, holder -> hasLasted(holder, LONGEST_TURN)).isEmpty();
+    boolean hasExpired = !drop(holders, holder -> hasLasted(holder, turnLimit)).isEmpty();
     // While transactions still end, the cluster is only slow. Sending all waiters to the groups would make it slower.
     boolean isStalled = hasExpired && time.nanos() - lastLeftNanos >= LONGEST_STALL.toNanos();
     List<Place> woken = new ArrayList<>(

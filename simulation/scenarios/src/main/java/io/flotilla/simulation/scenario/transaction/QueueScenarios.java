@@ -57,7 +57,8 @@ public final class QueueScenarios {
         TransactionStory.of("TQ15", "StuckReadersLeaveRoomForOthers", 5, QueueScenarios::stuckReaders),
         TransactionStory.of("TQ16", "TooManyWaitersPause", 3, QueueScenarios::tooManyWaiters),
         TransactionStory.withForwarding("TQ17", "HotKeysOfAllNodesShareOneQueue", 3, QueueScenarios::oneCoordinator),
-        TransactionStory.withForwarding("TQ18", "ForwardedBatchIsAppliedOnce", 4, QueueScenarios::lostCoordinator));
+        TransactionStory.withForwarding("TQ18", "ForwardedBatchIsAppliedOnce", 4, QueueScenarios::lostCoordinator),
+        TransactionStory.of("TQ19", "TurnsOutlastSlowSyncs", 3, QueueScenarios::slowSyncs));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -74,6 +75,17 @@ public final class QueueScenarios {
     accounts.await(20);
     expectWithin(story, 50, client.execute(accounts.lockAll()), "a batch with all accounts");
     accounts.end(50, 4.5, IN_ORDER);
+  }
+
+  /** A round takes longer than the shortest limit of a turn. If the turns expired, the batches would compete in the groups, and time out. */
+  private static void slowSyncs(TransactionStory story) {
+    HotAccounts accounts = new HotAccounts(story);
+    KvClient client = accounts.newClient("n1");
+    story.world.slowAllSyncs(300);
+    story.expectApplied(client.execute(accounts.lockAll()));
+    List<CompletionStage<KvReply>> calls = Stream.generate(() -> client.execute(accounts.lockAll())).limit(4).toList();
+    calls.forEach(story::expectApplied);
+    story.world.nodes().forEach(node -> node.slowdowns().endAll());
   }
 
   private static void orderOfArrival(TransactionStory story) {
