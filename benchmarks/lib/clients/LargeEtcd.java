@@ -11,7 +11,9 @@ final class LargeEtcd {
   private static final String ALL = "/registry/";
   private static final int VALUE_BYTES = 1000, KEYS_PER_TXN = 100, KEYS_PER_FOLDER = 1000, PAGE_KEYS = 500;
   private static final int TXNS_IN_FLIGHT = 4, CALLS_IN_FLIGHT = 16, RENEWALS_IN_FLIGHT = 1000;
-  private static final int GETS = 10_000, UPDATES = 20_000, LEASES = 50_000, LEASE_KEYS = 50_000, LEASE_SECONDS = 120;
+  private static final int GETS = 10_000, UPDATES = 20_000, LEASES = 50_000, LEASE_KEYS = 50_000;
+  /** On a slow machine, revoking the leases takes minutes. None may expire meanwhile. */
+  private static final int LEASE_SECONDS = 3600;
   private static final int RESUMING = 300, RESUMED_CHANGES = 50_000, MISSED_WRITES = 300_000, WATCHERS = 20_000, EVENTS = 500;
   /** A prime above each number of keys, so its multiples visit each key once. */
   private static final long STRIDE = 2_654_435_761L;
