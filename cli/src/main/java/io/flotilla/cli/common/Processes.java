@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What the JDK does not tell about processes. Linux shows it in {@code /proc}. On other systems, most answers are empty or false. */
@@ -15,6 +16,8 @@ public final class Processes {
   private static final int STATE = 0;
   private static final int GROUP = 2;
   private static final int TERMINAL = 4;
+  private static final int THREADS = 17;
+  private static final Set<String> ZOMBIE_OR_DEAD = Set.of("Z", "X");
 
   private Processes() {}
 
@@ -23,7 +26,13 @@ public final class Processes {
    * process that never does this, such as the first process of a container.
    */
   public static boolean isAlive(ProcessHandle process) {
-    return process.isAlive() && !field(process, STATE).equals(Optional.of("Z"));
+    // The JDK is asked last. Otherwise a zombie that is reaped between the two checks would pass both.
+    return stat(process).filter(Processes::hasEnded).isEmpty() && process.isAlive();
+  }
+
+  /** The state is only that of the first thread. Until the last thread has ended, the process holds its ports and file locks. */
+  private static boolean hasEnded(List<String> stat) {
+    return ZOMBIE_OR_DEAD.contains(stat.get(STATE)) && Integer.parseInt(stat.get(THREADS)) <= 1;
   }
 
   public static OptionalLong groupOf(ProcessHandle process) {
@@ -56,9 +65,14 @@ public final class Processes {
         .map(folder -> new File(folder.isEmpty() ? "." : folder, program)).filter(File::canExecute).map(File::getPath).findFirst();
   }
 
-  /** The fields follow the program's name, which is in parentheses. */
   private static Optional<String> field(ProcessHandle process, int number) {
-    return read(process, "stat").filter(stat -> !stat.isEmpty()).map(stat -> stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[number]);
+    return stat(process).map(fields -> fields.get(number));
+  }
+
+  /** The fields that follow the program's name, which is in parentheses. */
+  private static Optional<List<String>> stat(ProcessHandle process) {
+    return read(process, "stat").filter(line -> !line.isEmpty())
+        .map(line -> List.of(line.substring(line.lastIndexOf(')') + 2).split(" ", -1)));
   }
 
   private static Optional<String> read(ProcessHandle process, String file) {

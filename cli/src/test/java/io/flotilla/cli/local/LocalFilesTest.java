@@ -139,15 +139,18 @@ class LocalFilesTest {
   @Timeout(30)
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aZombieProcessIsNotARunningNode() throws IOException, InterruptedException {
-    Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
+    Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec cat").start();
     try {
       ProcessHandle child = ProcessHandle.of(Long.parseLong(parent.inputReader().readLine())).orElseThrow();
+      parent.outputWriter().append("echo\n").flush();
+      assertThat(parent.inputReader().readLine()).as("cat has replaced the shell, which would reap the child").isEqualTo("echo");
       NodesFile.Entry entry = new NodesFile.Entry("n1", child.pid(), N1.http(), N1.remoting(),
           child.info().startInstant().orElseThrow().toEpochMilli(), Map.of());
       LocalNode node = LocalNode.running(folder, entry).orElseThrow();
       List<String> messages = new ArrayList<>();
       new LocalCluster(folder).stop(List.of(node), messages::add);
       assertThat(messages).containsExactly("n1 stopped");
+      assertThat(child.isAlive()).as("the zombie is in the process table").isTrue();
       assertThat(LocalNode.running(folder, entry)).isEmpty();
     } finally {
       parent.destroyForcibly();
