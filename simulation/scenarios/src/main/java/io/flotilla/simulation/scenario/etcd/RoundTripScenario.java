@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
 final class RoundTripScenario {
   private static final int KEYS = 128;
   private static final int VALUE_BYTES = 10_000;
+  private static final int DRAIN_PERIOD_MILLIS = 10_000;
+  /** Longer than a drain, and than a burst. */
+  private static final int DRAIN_MARGIN_MILLIS = 300;
   private static final KeySpan LISTED = KeySpan.ofPrefix(Kv.bytes("list/"));
   private static final KeySpan ONE = KeySpan.only(Kv.bytes("one"));
 
@@ -72,8 +75,17 @@ final class RoundTripScenario {
     watch.cancel();
 
     String burst = named("a burst of 64 large puts", node);
+    skipDrain(node);
     long counted = trips.count(burst, () -> putBurst(node));
     require(counted == 2, RoundTrips.LAW, "%s takes %d round trips instead of 2", burst, counted);
+  }
+
+  /** At each multiple of 10 s, a port drains its queues with the smallest write window. A burst takes more round trips then. */
+  private void skipDrain(Node node) {
+    long untilDrainMillis = Math.floorMod(-node.clock().millis(), DRAIN_PERIOD_MILLIS);
+    if (untilDrainMillis < DRAIN_MARGIN_MILLIS || untilDrainMillis > DRAIN_PERIOD_MILLIS - DRAIN_MARGIN_MILLIS) {
+      story.advance(2 * DRAIN_MARGIN_MILLIS);
+    }
   }
 
   private void countReads(Node node, long firstRevision) {
