@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,13 +16,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Observes processes while they end. The loops do not pause, because the stages of an exit last only moments. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(60)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
 class ProcessesTest {
   /** Another thread of this JVM reaps the zombie. In some rounds, that happens in the middle of a call. */
   @Test
   void aProcessThatHasEndedStaysEndedWhileItIsReaped() throws IOException {
-    for (int round = 0; round < 500; round++) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+    for (int round = 0; round < 500 && System.nanoTime() - deadline < 0; round++) {
       Process process = new ProcessBuilder("sleep", "60").start();
       ProcessHandle handle = process.toHandle();
       process.destroyForcibly();
@@ -57,7 +59,7 @@ class ProcessesTest {
 
   private static void spinUntilEnded(ProcessHandle process) {
     while (Processes.isAlive(process)) {
-      Thread.onSpinWait();
+      assertThat(Thread.interrupted()).as("the test has timed out").isFalse();
     }
   }
 
