@@ -16,9 +16,7 @@ public final class Processes {
   private static final int STATE = 0;
   private static final int GROUP = 2;
   private static final int TERMINAL = 4;
-  private static final int FLAGS = 6;
   private static final int THREADS = 17;
-  private static final int PF_EXITING = 0x4;
   private static final Set<String> ZOMBIE_OR_DEAD = Set.of("Z", "X");
 
   private Processes() {}
@@ -35,11 +33,6 @@ public final class Processes {
   /** The state is only that of the first thread. Until the last thread has ended, the process holds its ports and file locks. */
   private static boolean hasEnded(List<String> stat) {
     return ZOMBIE_OR_DEAD.contains(stat.get(STATE)) && Integer.parseInt(stat.get(THREADS)) <= 1;
-  }
-
-  /** Whether the kernel has begun to end the process. Freeing a large heap can take seconds. */
-  public static boolean isExiting(ProcessHandle process) {
-    return field(process, FLAGS).filter(flags -> (Long.parseLong(flags) & PF_EXITING) != 0).isPresent();
   }
 
   public static OptionalLong groupOf(ProcessHandle process) {

@@ -39,13 +39,7 @@ final class ClusterStart {
     startAllBut(inDoubt);
     leaveOut(RemovedNodes.among(inDoubt, all, cluster.folder()));
     startAllBut(List.of());
-    List<LocalNode> refused;
-    try {
-      refused = new Readiness(cluster, err).await(all);
-    } catch (CommandFailedException failure) {
-      cleanUp();
-      throw failure;
-    }
+    List<LocalNode> refused = awaitReady(running);
     leaveOut(refused.stream().map(LocalNode::id).toList());
     cluster.stop(refused, err::println);
     all.removeAll(refused);
@@ -53,6 +47,27 @@ final class ClusterStart {
       err.println("The cluster is ready, but its newer features are still off; 'upgrade' shows why.");
     }
     return all;
+  }
+
+  /**
+   * Returns the nodes that the cluster has removed. A node that was found running may have been about to end, for example after
+   * {@code kill}. Such a node is started again, but only once.
+   */
+  private List<LocalNode> awaitReady(List<LocalNode> foundRunning) throws IOException, InterruptedException {
+    try {
+      return new Readiness(cluster, err).await(all);
+    } catch (CommandFailedException failure) {
+      List<LocalNode> ended = all.stream().filter(node -> foundRunning.contains(node) && !node.isAlive()).toList();
+      if (ended.isEmpty()) {
+        cleanUp();
+        throw failure;
+      }
+      ended.forEach(node -> err.println("%s has ended, so 'up' starts it again.".formatted(node.id())));
+      err.flush();
+      all.removeAll(ended);
+      startAllBut(List.of());
+      return awaitReady(foundRunning);
+    }
   }
 
   private void startAllBut(List<String> later) throws IOException {

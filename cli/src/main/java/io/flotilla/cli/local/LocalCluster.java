@@ -3,7 +3,6 @@ package io.flotilla.cli.local;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
-import io.flotilla.cli.common.Processes;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.PrivateFolders;
 import io.flotilla.work.CommandFailedException;
@@ -79,12 +78,6 @@ public final class LocalCluster {
   public List<LocalNode> running() throws IOException {
     return NodesFile.read(folder).stream().flatMap(entry -> LocalNode.running(folder, entry).stream())
         .sorted(Comparator.comparing(LocalNode::id)).toList();
-  }
-
-  /** Like {@link #running}, but first waits for the nodes that have just been killed. They hold their ports and locks until their end. */
-  List<LocalNode> runningAfterExits() throws IOException, InterruptedException {
-    awaitEnd(running().stream().filter(node -> Processes.isExiting(node.process())).toList(), STOP_LIMIT);
-    return running();
   }
 
   /** Lists these nodes in {@code nodes.json} as the running ones. */

@@ -221,7 +221,7 @@ public final class UpCommand implements Callable<Integer> {
     addPort(before, ZooKeeperSettings.PORT, zookeeper || restore.needsTree(), zookeeperPort, DEFAULT_ZOOKEEPER_PORT);
     addPort(before, EtcdSettings.PORT, etcd || restore.needsEtcd(), etcdPort, DEFAULT_ETCD_PORT);
     files.addTo(settings, before);
-    List<LocalNode> running = cluster.runningAfterExits();
+    List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
     ClusterPlan placed = planner().plan(cluster.folder(), before, running, removed);

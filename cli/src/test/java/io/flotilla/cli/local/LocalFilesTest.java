@@ -10,7 +10,6 @@ import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
-import io.flotilla.cli.common.Processes;
 import io.flotilla.node.NodeIds;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.persistence.DataDirectory;
@@ -155,31 +154,6 @@ class LocalFilesTest {
       assertThat(LocalNode.running(folder, entry)).isEmpty();
     } finally {
       parent.destroyForcibly();
-    }
-  }
-
-  /** {@code dd} fills its buffer before it writes. The kernel needs some time to free that memory. */
-  @Test
-  @Timeout(30)
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
-  void aKilledNodeIsAwaited() throws IOException, InterruptedException {
-    Process process = new ProcessBuilder("dd", "if=/dev/zero", "bs=256M", "count=1").start();
-    try {
-      assertThat(process.getInputStream().read()).isZero();
-      ProcessHandle node = process.toHandle();
-      NodesFile.write(folder, List.of(new NodesFile.Entry("n1", node.pid(), N1.http(), N1.remoting(),
-          node.info().startInstant().orElseThrow().toEpochMilli(), Map.of())));
-      LocalCluster cluster = new LocalCluster(folder);
-      assertThat(cluster.runningAfterExits()).hasSize(1);
-
-      node.destroyForcibly();
-      while (node.isAlive() && !Processes.commandLine(node).equals(List.of(""))) {
-        Thread.sleep(1); // An exiting process loses its command line before its memory is freed.
-      }
-
-      assertThat(cluster.runningAfterExits()).isEmpty();
-    } finally {
-      process.destroyForcibly();
     }
   }
 
