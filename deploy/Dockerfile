@@ -1,4 +1,4 @@
-# Build it in the unpacked archive: docker build -f deploy/Dockerfile -t flotilla:1.5.0 .
+# Build it in the unpacked archive: docker build -f deploy/Dockerfile -t flotilla:2.0.0 .
 FROM eclipse-temurin:25-jre AS files
 COPY bin /opt/flotilla/bin
 COPY conf /opt/flotilla/conf

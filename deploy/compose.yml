@@ -12,7 +12,7 @@ x-environment: &environment
   FLOTILLA_MAPREDUCE_SLOTS: "1"
 
 x-node: &node
-  image: flotilla:1.5.0
+  image: flotilla:2.0.0
   # Otherwise Compose would try to pull an image of this name.
   pull_policy: never
   init: true

@@ -24,7 +24,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: registry.invalid/flotilla:1.5.0
+              image: registry.invalid/flotilla:2.0.0
               command:
                 - sh
                 - -ec

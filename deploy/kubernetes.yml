@@ -76,7 +76,7 @@ spec:
       containers:
         - name: flotilla
           # Replace this with the name under which you have pushed the image. The domain below does not exist.
-          image: registry.invalid/flotilla:1.5.0
+          image: registry.invalid/flotilla:2.0.0
           args: [node]
           env:
             - name: POD

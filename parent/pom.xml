@@ -5,7 +5,7 @@
 
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-parent</artifactId>
-  <version>1.5.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Flotilla parent</name>
   <description>Versions and quality gates, inherited by every module.</description>

@@ -1,6 +1,6 @@
 # A chart that depends on this one can switch it with "condition: flotilla.enabled". That value has no default, which would override tags.
 
-# The image that you have built from deploy/Dockerfile and pushed, such as registry.example.com/flotilla:1.5.0. Required.
+# The image that you have built from deploy/Dockerfile and pushed, such as registry.example.com/flotilla:2.0.0. Required.
 image: ""
 # Names of secrets.
 imagePullSecrets: []

@@ -6,7 +6,7 @@
   <!-- It has no parent, because a project that imports it would also get the versions of Flotilla's test libraries. -->
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-bom</artifactId>
-  <version>1.5.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Flotilla bill of materials</name>
   <description>Gives all of Flotilla's libraries the same version in a project that imports it.</description>

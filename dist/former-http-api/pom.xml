@@ -5,7 +5,7 @@
 
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-http-api</artifactId>
-  <version>1.5.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Flotilla node, by its former name</name>
   <description>In version 1.0.0, this artifact had the whole node. A project that depends on it gets flotilla-node.</description>

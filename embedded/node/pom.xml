@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.flotilla</groupId>
     <artifactId>flotilla-parent</artifactId>
-    <version>1.5.0</version>
+    <version>2.0.0</version>
     <relativePath>../../parent/pom.xml</relativePath>
   </parent>
   <artifactId>flotilla-embedded</artifactId>

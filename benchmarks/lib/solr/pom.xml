@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-benchmarks-solr</artifactId>
-  <version>1.5.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
 
   <dependencies>

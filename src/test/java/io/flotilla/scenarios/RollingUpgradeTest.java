@@ -45,7 +45,7 @@ class RollingUpgradeTest {
       flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0, log-cache-size = 0 }
       """;
   private static final Map<Integer, String> SHOWN_VERSIONS =
-      Map.of(1, "older", 2, "1.0.0", 3, "1.1.0", 4, "1.2.0", 5, "1.3.0", 6, "1.4.0");
+      Map.of(1, "older", 2, "1.0.0", 3, "1.1.0", 4, "1.2.0", 5, "1.3.0", 6, "1.4.0", 7, "1.5.0");
   private static final int LEVEL_OF_BACKUP_PARTS = 3;
   private static final int FILLER_BYTES = 500_000;
   private static final long UNREACHED_VERSION = 1_000_000_000;

@@ -33,7 +33,7 @@ public final class Level {
   /** The level of every group until it is raised. */
   public static final int FIRST = 1;
   /** The highest level that this program knows. */
-  public static final int HIGHEST = 7;
+  public static final int HIGHEST = 8;
 
   private Level() {}
 }

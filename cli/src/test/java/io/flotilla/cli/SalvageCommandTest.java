@@ -175,7 +175,7 @@ class SalvageCommandTest {
     try (FileChannel file = FileChannel.open(folder.resolve("LOCK"), StandardOpenOption.WRITE); FileLock _ = file.lock()) {
       assertRefused("uses it; stop its node first", rescued, folder);
     }
-    Files.writeString(folder.resolve("FORMAT"), "format=9\nnodeId=n1\n");
+    Files.writeString(folder.resolve("FORMAT"), "format=10\nnodeId=n1\n");
     assertRefused("use a newer version", rescued, folder);
   }
 

@@ -69,8 +69,8 @@ class DataDirectoryTest {
   @Test
   void aFolderOfANewerFormatIsRefusedAndUnchanged() throws IOException {
     Files.createDirectories(path);
-    Files.writeString(path.resolve("FORMAT"), "format=9\nnodeId=n1\n");
-    assertRefusedAndUnchanged("its format is 9, this program knows only formats up to 8");
+    Files.writeString(path.resolve("FORMAT"), "format=10\nnodeId=n1\n");
+    assertRefusedAndUnchanged("its format is 10, this program knows only formats up to 9");
   }
 
   @Test

@@ -23,7 +23,8 @@ public final class Release {
       3, "83e686ce424d76dc0d222f6512c37b355ad17da8", // version 1.1.0
       4, "daed44dc6b636305bad00bbb4161d2d61e476423", // version 1.2.0
       5, "7e9226ca608825927f6860012e89a8e45032d9ee", // version 1.3.0
-      6, "60883731b7d6c159a8014941d7d306168ce60a67"); // version 1.4.0
+      6, "60883731b7d6c159a8014941d7d306168ce60a67", // version 1.4.0
+      7, "123268403e3d71ead3ff23e579079f479cc660a8"); // version 1.5.0
 
   private final Path home;
 

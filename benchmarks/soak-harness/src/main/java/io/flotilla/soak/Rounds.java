@@ -64,7 +64,7 @@ final class Rounds {
       cluster.upgrade(host);
     }
     operator.finishUpgrade();
-    finishEpisode("upgrade from 1.4.0, node by node", Fault.Family.OPERATOR, beganNanos, RECOVERY_LIMIT);
+    finishEpisode("upgrade from 1.5.0, node by node", Fault.Family.OPERATOR, beganNanos, RECOVERY_LIMIT);
   }
 
   void play(Round round) throws IOException, InterruptedException, TimeoutException {

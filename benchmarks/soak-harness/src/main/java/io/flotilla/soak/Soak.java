@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** One run: a cluster of release 1.4.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
+/** One run: a cluster of release 1.5.0 is upgraded under load, suffers the rounds of a schedule, and is restored from its backup. */
 final class Soak {
   private static final String COMPLETION = "The run reaches its end. All data is readable then, and the quotas have counted it exactly";
   private static final String EQUAL_REPLICAS = "At the end, the replicas of each group are equal";
@@ -60,7 +60,7 @@ final class Soak {
     announce("preparing the hosts and the class caches");
     cluster = new Cluster(setup);
     setup.createClassCaches();
-    announce("starting three nodes of release 1.4.0");
+    announce("starting three nodes of release 1.5.0");
     cluster.bootstrapWithFormerRelease();
     operator = new Operator(setup, cluster);
     credentials = operator.createUsers();
