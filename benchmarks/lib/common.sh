@@ -176,6 +176,9 @@ describe_machine() {
     "($(df -P "$WORK" | awk 'NR == 2 { print $1 }')). $(date -u +%Y-%m-%d), commit $(git -C "$ROOT" rev-parse --short HEAD 2> /dev/null || echo unknown)."
 }
 
+# Runs curl with the local token of n1. In an argument, other users could see the token.
+admin_curl() { curl -H @<(echo "Authorization: Bearer $(cat "$DATA/n1/access-token")") "$@"; }
+
 # Sends a request to one node after the other until one answers, because any node may be dead.
 ask() { # data folder, path
   local id

@@ -32,6 +32,8 @@
     <encoder class="PatternLayoutEncoder"><pattern>${format}</pattern></encoder>
   </appender>
 
+  <!-- With a level of its own, the audit log ignores flotilla.log.level. -->
+  <logger name="flotilla.audit" level="INFO"/>
   <logger name="org.apache.pekko" level="${pekko.log.level:-WARN}"/>
   <!-- It would print its settings during "zk export". -->
   <logger name="org.apache.zookeeper.server.persistence.SnapStream" level="WARN"/>

@@ -19,7 +19,7 @@ export function access({ session, refresh }) {
     const tools = button('New user', () => edit(list, NO_PERMISSIONS), { class: 'primary' });
     return [heading('h1', { title: 'Access', about: 'Users with their permissions and credentials.', tools }),
       !list.accessControl && notice('accent', html.strong('Access control is disabled on this node'),
-        html.p('Only the S3 port requires a key. To require tokens, set ', html.code('flotilla.access = on'))),
+        html.p('Callers without a token may use all keys. To require tokens, set ', html.code('flotilla.access = on'))),
       html.section({ class: 'card stack' }, users.field,
         table(['User', long('Permissions'), long('Tokens and S3 keys'), ACTIONS],
           users.matches.map(each => userRow(list, each, session)), users.noMatch ?? empty('No users yet')))];

@@ -6,17 +6,19 @@ import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { listFilter } from './filter.js';
 import { bytes, count, duration, some, visible } from './format.js';
+import { needsLogin } from './rights.js';
 import { badge, empty, facts, heading, keyText, long, marked, numeric, progress, table } from './widgets.js';
 
 const TONES = { succeeded: 'good', failed: 'failure', cancelled: 'quiet' };
 const EXAMPLE = "flotilla mr run wordcount --input 'docs/*.md' --output words";
 
-export function jobs({ refresh }) {
+export function jobs({ session, refresh }) {
   const filter = listFilter(({ id, job, state, input, output }) => [id, job, state, ...input, output], refresh);
+  const about = `MapReduce jobs, newest first.${needsLogin(session) ? ' Log in to see those with code, files or objects.' : ''}`;
   return async () => {
     const all = (await get('mapreduce/jobs')).jobs.sort((a, b) => Date.parse(b.submitted) - Date.parse(a.submitted));
     const { field, matches, noMatch } = filter(all);
-    return [heading('h1', { title: 'Jobs', about: 'MapReduce jobs, newest first.' }), field,
+    return [heading('h1', { title: 'Jobs', about }), field,
       matches.length > 0 ? matches.map(jobCard)
         : html.div({ class: 'card' }, noMatch ?? empty('No jobs yet', ['Try ', html.code(EXAMPLE)]))];
   };

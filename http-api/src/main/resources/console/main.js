@@ -17,11 +17,11 @@ import { sortedById } from './format.js';
 import { jobs } from './jobs.js';
 import { keys } from './keys.js';
 import { locks } from './locks.js';
-import { login } from './login.js';
+import { logInWith, login } from './login.js';
 import { overview } from './overview.js';
 import { quotas } from './quotas.js';
 import { registers } from './registers.js';
-import { isAdmin, mayOperate, mayReadFiles, mayReadKeys, mayReadTables, mayRunJobs } from './rights.js';
+import { isAdmin, mayOperate, mayReadKeys, mayReadTables, mayRunJobs, maySeeFiles, needsLogin } from './rights.js';
 import { shards } from './shards.js';
 import { tables } from './tables.js';
 import { theatre } from './theatre.js';
@@ -37,7 +37,7 @@ const SCREENS = [
   { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
   { name: 'registers', title: 'Registers', open: registers, isFor: mayReadKeys },
   { name: 'tables', title: 'Tables', open: tables, isFor: mayReadTables },
-  { name: 'files', title: 'Files', open: files, isFor: session => mayReadFiles(session) || mayOperate(session) },
+  { name: 'files', title: 'Files', open: files, isFor: maySeeFiles },
   { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },
   { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },
@@ -53,6 +53,14 @@ let session;
 let nodes = [];
 let current = new AbortController();
 
+/** The link of `flotilla console` has a one-time token. It is removed from the address bar and the history. */
+function onAddress() {
+  const token = location.hash.match(/^#login\?token=(\w+)$/)?.[1];
+  if (!token) return session ? navigate() : start();
+  history.replaceState(null, '', location.pathname);
+  logInWith(token).then(start, error => showLogin(error.status === 401 ? 'This link has been used, or has expired.' : error.message));
+}
+
 async function start() {
   try {
     session = await get('session');
@@ -65,21 +73,30 @@ async function start() {
 }
 
 function navigate() {
-  if (!session) return;
   const [, wanted, parameters] = location.hash.match(/^#?(\w*)\??(.*)/);
   const existing = SCREENS.filter(screen => !session.scenarios || screen.open === theatre);
   const screen = existing.find(each => each.name === wanted) ?? existing[0];
   const tab = ({ name, title }) => html.a({ href: `#${name}`, 'aria-current': name === screen.name && 'page' }, title);
-  showFrame(screen.title, html.nav({ 'aria-label': 'Screens' }, existing.filter(each => each.isFor(session)).map(tab)),
-    session.accessControl && button(`Log out ${session.name}`, () => send('DELETE', 'session').then(showLogin, onFailure)));
+  const isListed = each => each.isFor(session) || needsLogin(session);
+  showFrame(screen.title, html.nav({ 'aria-label': 'Screens' }, existing.filter(isListed).map(tab)), loginButton());
   closeDialogs();
   show(main, empty('Loading…'));
   main.focus({ preventScroll: true });
   current.abort();
   current = new AbortController();
   if (screen.isFor(session)) run(screen.open, new URLSearchParams(parameters), current.signal);
+  else if (needsLogin(session)) showLoginForm();
   else onContent(notPermitted(screen));
 }
+
+function loginButton() {
+  if (session.scenarios) return false;
+  if (session.anonymous) return needsLogin(session) && button('Log in', () => showLoginForm());
+  return button(`Log out ${session.name}`.trim(), () => send('DELETE', 'session').then(onLoginEnded, onFailure));
+}
+
+/** Without access control, the console continues without a login. */
+const onLoginEnded = () => session?.accessControl === false ? start() : showLogin();
 
 const notPermitted = ({ title }) => notice('quiet', html.h1(title),
   html.p(`The user ${session.name} has no permission for this screen. An administrator can grant it.`));
@@ -128,22 +145,26 @@ const linksToOthers = () => html.p({ class: 'row' }, nodes.filter(node => node.h
 
 /** Removes the old figures, because they may no longer be true. */
 function onFailure(error) {
-  if (error.status === 401) return showLogin();
+  if (error.status === 401) return session?.anonymous ? showLoginForm() : onLoginEnded();
   if (error.status === undefined) console.error(error);
   show(alert, problem(error, error.status === 0 && linksToOthers()));
   show(main);
 }
 
-function showLogin() {
-  current.abort();
+function showLogin(failure) {
   session = undefined;
-  closeDialogs();
   showFrame('Log in');
+  showLoginForm(failure);
+}
+
+function showLoginForm(failure) {
+  current.abort();
+  closeDialogs();
   show(alert);
-  main.replaceChildren(login(start));
+  main.replaceChildren(login(start, failure));
   main.querySelector('input').focus();
 }
 
-addEventListener('hashchange', navigate);
+addEventListener('hashchange', onAddress);
 showFrame('Console');
-start();
+onAddress();

@@ -4,7 +4,10 @@ import { link } from './api.js';
 import { html } from './dom.js';
 import { visible } from './format.js';
 
-/** @typedef {{ name: string, read: string[], write: string[], operate: boolean, jobs: boolean, admin: boolean }} Session */
+/**
+ * @typedef {{ name: string, anonymous: boolean, read: string[], write: string[], operate: boolean, jobs: boolean,
+ *     admin: boolean }} Session
+ */
 
 /** The prefixes that the name may read, without those that lie within another. @type {(session: Session) => string[]} */
 export function readablePrefixes(session) {
@@ -31,6 +34,9 @@ export const mayWriteFile = (session, bucket, key) => session.admin
 export const mayOperate = session => session.admin || session.operate;
 export const mayRunJobs = session => session.admin || session.jobs;
 export const isAdmin = session => session.admin;
+/** Whether the visitor has not logged in, and lacks permissions for that reason. */
+export const needsLogin = session => session.anonymous && !session.admin;
+export const maySeeFiles = session => mayReadFiles(session) || (mayOperate(session) && !needsLogin(session));
 
 /**
  * Links to the prefixes of a name that may not read everything.

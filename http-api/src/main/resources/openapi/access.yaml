@@ -190,6 +190,21 @@ paths:
               schema: {$ref: '#/components/schemas/Caller'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/session/links:
+    post:
+      operationId: createLoginLink
+      tags: [access]
+      summary: Exchange a token for a one-time token
+      description: The link `/#login?token=TOKEN` logs a browser in to this node's console, without showing it the caller's own token.
+      security: [token: []]
+      responses:
+        '201':
+          description: Only this node accepts the token, for one request.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoginLink'}
+        default: {$ref: '#/components/responses/Problem'}
+
 components:
   parameters:
     NamesAsOf:
@@ -217,7 +232,7 @@ components:
       type: object
       required: [accessControl, names]
       properties:
-        accessControl: {type: boolean, description: Whether the responding node checks permissions.}
+        accessControl: {type: boolean, description: Whether the responding node refuses callers without a credential.}
         number: {type: integer, format: int64, description: Increases with each change of users and tokens.}
         names:
           type: array
@@ -277,12 +292,19 @@ components:
       required: [revoked]
       properties:
         revoked: {type: boolean}
+    LoginLink:
+      type: object
+      required: [token, ttlMillis]
+      properties:
+        token: {type: string}
+        ttlMillis: {type: integer, format: int64, description: The time within which the token must be used.}
     Caller:
       type: object
       required: [accessControl, name, read, write, operate, jobs, admin]
       properties:
-        accessControl: {type: boolean, description: Whether the responding node checks permissions.}
-        name: {type: string, description: Empty without access control.}
+        accessControl: {type: boolean, description: Whether the responding node refuses callers without a credential.}
+        anonymous: {type: boolean, description: Whether the caller has sent no credential.}
+        name: {type: string, description: "Without access control, it is empty unless the caller has sent a user's token."}
         read: {type: array, items: {type: string}}
         write: {type: array, items: {type: string}}
         operate: {type: boolean}

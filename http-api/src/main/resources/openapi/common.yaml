@@ -28,10 +28,11 @@ components:
       type: http
       scheme: bearer
       description: |
-        A token from `flotilla access token`. It is needed only if access control is on. A client certificate or the
-        cookie from `logIn` can replace it. Each operation names the permission that it needs: `read`, `write`,
-        `operate`, `jobs` or `admin`. If it names none, any valid token works. `read`, `write` and `jobs` are also
-        checked for each key and path. `admin` includes all other permissions.
+        A token from `flotilla access token`. Without access control, it is needed only for `admin`, for objects,
+        for jobs on the node's files, and to log in. A client certificate or the cookie from `logIn` can replace it.
+        Each operation names the permission that it needs: `read`, `write`, `operate`, `jobs` or `admin`. If it names
+        none, any valid token works. `read`, `write` and `jobs` are also checked for each key and path. `admin`
+        includes all other permissions.
 
   parameters:
     Session:

@@ -78,7 +78,8 @@ class AllServicesTest {
     nodes.kill(victim);
     assertThatAllServicesHave(survivor, "before");
     write(survivor, "after");
-    flotilla("mr run wordcount --input s3://tour/objects/* --output s3://tour/words --reducers 1 --endpoint " + nodes.url(survivor));
+    flotilla("mr run wordcount --input s3://tour/objects/* --output s3://tour/words --reducers 1 --data cluster --endpoint "
+        + nodes.url(survivor));
 
     nodes.restart(victim);
     nodes.awaitReady(nodes.ids());
@@ -88,7 +89,7 @@ class AllServicesTest {
     assertThat(store.get("writes").map(Entry::text)).contains("2");
     Await.until("the watcher has both changes", () -> watched.size() >= 2);
     assertThat(watched).containsExactly("before", "after");
-    flotilla("backup create tour.backup --endpoint " + nodes.url(victim));
+    flotilla("backup create tour.backup --data cluster --endpoint " + nodes.url(victim));
     flotilla("backup verify tour.backup");
   }
 

@@ -150,7 +150,7 @@ class BackupTest {
 
   private static void download(LocalCluster cluster, Path file) {
     Await.until("a backup is complete", () -> {
-      HttpRequest request = HttpRequest.newBuilder(cluster.url(cluster.aliveIds().getFirst()).resolve("/v1/backup?id=test")).build();
+      HttpRequest request = cluster.request(cluster.aliveIds().getFirst(), "/v1/backup?id=test").build();
       try (HttpClient http = HttpClient.newHttpClient()) {
         Files.deleteIfExists(file);
         return http.send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode() == 200;

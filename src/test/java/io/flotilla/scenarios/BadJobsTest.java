@@ -118,7 +118,7 @@ class BadJobsTest {
     assertThat(response.statusCode()).isEqualTo(409);
     assertThat(response.body()).contains(output.toString());
     Cli.until(result -> result.status() == 1 && result.err().contains(output.toString()), folder,
-        "mr", "run", "wordcount", "--input", "text.txt", "--output", output.toString(), "--endpoint", cluster.url("n1").toString());
+        "mr", "run", "wordcount", "--input", "text.txt", "--output", output.toString(), "--data", "cluster");
     assertThat(output).isEmptyDirectory();
   }
 

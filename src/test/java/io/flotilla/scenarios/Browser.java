@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +64,16 @@ public final class Browser implements AutoCloseable {
     }
     driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
     emulate(DESKTOP_WIDTH, "light");
+  }
+
+  /** Logs in at the cluster's first node, with the link that {@code flotilla console} prints. */
+  void logIn(LocalCluster cluster) throws IOException, InterruptedException {
+    Cli.Result link = Cli.run(cluster.folder().getParent(), "console", "--no-browser", "--data", cluster.folder().toString(),
+        "--endpoint", cluster.url("n1").toString());
+    assertThat(link.status()).as(link.err()).isZero();
+    driver.get(link.out().strip());
+    awaitText("Log out");
+    assertThat(driver.getCurrentUrl()).doesNotContain("token");
   }
 
   /** The visible text of the page, on one line. */

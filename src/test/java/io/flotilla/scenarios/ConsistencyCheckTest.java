@@ -39,7 +39,7 @@ class ConsistencyCheckTest {
         "--etcd-port=" + etcdPort, EtcdCluster.PATIENT, LocalCluster.PATIENT, "flotilla.files.request-timeout=50 s")) {
       nodes = files.nodes();
       writeToEachService(files);
-      EqualReplicas.assertAt(nodes.url("n2").toString());
+      EqualReplicas.assertAt(nodes, "n2");
       awaitCommand("check", 0, GROUPS.stream().map(group -> group + ": n1, n2, n3 are equal at index").toList());
       awaitOutcomeOfG1("equal");
       awaitCommand("check g9", 1, List.of("group g9 does not exist"));
@@ -51,7 +51,7 @@ class ConsistencyCheckTest {
       nodes.awaitReady(nodes.ids());
       awaitCommand("status", 0, List.of("The last check of g1 has failed: n3 does not answer."));
 
-      EqualReplicas.assertAt(nodes.url("n3").toString());
+      EqualReplicas.assertAt(nodes, "n3");
       assertThat(nodes.expect(200, "GET", "/v1/checks", "").findValuesAsText("group")).isEqualTo(GROUPS);
     }
   }

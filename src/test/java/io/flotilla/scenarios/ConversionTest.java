@@ -53,7 +53,7 @@ class ConversionTest {
       assertThat(items(cluster)).containsAll(recorded.required("items")).hasSize(recorded.required("items").size() + 1);
 
       cluster.complete("n1", "POST", "/v1/cluster/upgrade", "");
-      EqualReplicas.assertAt(cluster.url("n1").toString());
+      EqualReplicas.assertAt(cluster, "n1");
     }
   }
 

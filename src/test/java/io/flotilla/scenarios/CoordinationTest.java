@@ -79,7 +79,7 @@ class CoordinationTest {
     String watch = "/v1/watch?key=restored&wait=0s";
     String id = call(200, "GET", watch, "").path("next").asText();
     long before = call(200, "POST", "/v1/locks/before", "{'ttl':'1s'}").path("token").asLong();
-    assertThat(Cli.run(folder, "restored", "--endpoint", cluster.url("n1").toString()).status()).isZero();
+    assertThat(Cli.run(folder, "restored", "--data", cluster.folder().toString(), "--endpoint", cluster.url("n1").toString()).status()).isZero();
     assertThat(call(200, "POST", "/v1/locks/after", "{'ttl':'1s'}").path("token").asLong()).isGreaterThan(before + (1L << 32));
     call(410, "GET", watch + "&after=" + id, "");
   }

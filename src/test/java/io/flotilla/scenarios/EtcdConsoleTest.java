@@ -25,6 +25,7 @@ class EtcdConsoleTest {
   void anAdministratorFindsWhatAClientHasStored(@TempDir Path folder) throws Exception {
     try (EtcdCluster cluster = EtcdCluster.start(folder.resolve(".flotilla"), 1); JsonClient client =
         new JsonClient(cluster.url("n1"))) {
+      browser.logIn(cluster.nodes());
       browser.driver.get(cluster.nodes().url("n1") + "/#etcd");
       List.of("Endpoints " + cluster.urls(), "No keys").forEach(browser::awaitText);
       IntStream.rangeClosed(100, 200).forEach(number -> client.put("/registry/pods/" + number, "pod"));

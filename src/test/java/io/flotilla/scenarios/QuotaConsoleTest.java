@@ -25,6 +25,7 @@ class QuotaConsoleTest {
   @Test
   void anAdministratorSetsWatchesAndRemovesAQuota(@TempDir Path folder) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(folder.resolve(".flotilla"), 1)) {
+      browser.logIn(cluster);
       browser.driver.get(cluster.url("n1") + "/#quotas");
       browser.awaitText("No quotas yet");
 

@@ -70,6 +70,7 @@ class RecoveryTest {
   }
 
   private Cli.Result recover(LocalCluster cluster, String option) throws Exception {
-    return Cli.run(folder, "recover", "--lost", "n1,n4,n2", "--endpoint", cluster.url("n3").toString(), option);
+    return Cli.run(folder, "recover", "--lost", "n1,n4,n2", "--endpoint", cluster.url("n3").toString(),
+        "--data", cluster.folder().toString(), option);
   }
 }

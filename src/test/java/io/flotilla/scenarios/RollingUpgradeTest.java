@@ -101,7 +101,7 @@ class RollingUpgradeTest {
     assertThat(folder.resolve("n1/journal")).doesNotExist();
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
-    EqualReplicas.assertAt(n2.url());
+    EqualReplicas.assertAt(n2);
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
       node.stop();
       startNewProgram(node);
@@ -110,7 +110,7 @@ class RollingUpgradeTest {
       client.verify();
     }
     Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
-    EqualReplicas.assertAt(n1.url());
+    EqualReplicas.assertAt(n1);
     assertThat(folder.resolve("n1/journal/WRITTEN")).exists();
     assertThatTheOldProgramIsRefused(n3);
   }
@@ -233,9 +233,14 @@ class RollingUpgradeTest {
     node.awaitRefusal();
   }
 
+  /** Upgraded nodes before it refuse the command for lack of their tokens, so the command must go on to this one. */
+  private NodeProcess tokenHolder() {
+    return nodes.get(1);
+  }
+
   private Cli.Result upgrade(String... subcommand) throws IOException, InterruptedException {
     String endpoints = nodes.stream().map(NodeProcess::url).collect(Collectors.joining(","));
-    return Cli.run(folder, Stream.of(List.of("upgrade"), List.of(subcommand), List.of("--endpoint", endpoints))
+    return Cli.run(folder, Stream.of(List.of("upgrade"), List.of(subcommand), List.of("--endpoint", endpoints, "--data", tokenHolder().data()))
         .flatMap(List::stream).toArray(String[]::new));
   }
 }

@@ -69,7 +69,7 @@ class SalvageTest {
     }
     nodes.subList(1, 3).forEach(NodeProcess::awaitReady);
     nodes.getLast().expect("PUT", "/v1/kv/a1", "in the old cluster");
-    Cli.Result restored = Cli.run(folder, "backup", "restore", "rescued.gz", "--endpoint", first().url());
+    Cli.Result restored = Cli.run(folder, "backup", "restore", "rescued.gz", "--endpoint", first().url(), "--data", first().data());
     assertThat(restored.status()).as(restored.err()).isZero();
     written.forEach((key, value) -> assertThat(first().expect("GET", "/v1/kv/" + key, "")).isEqualTo(value));
     assertThat(first().json("GET", "/v1/cluster", "").path("nodes")).hasSize(1);

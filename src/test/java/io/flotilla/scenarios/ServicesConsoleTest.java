@@ -45,6 +45,7 @@ class ServicesConsoleTest {
       ZooKeeper client = cluster.connect();
       try {
         fill(client);
+        logsInForAProtectedScreen(cluster.nodes());
         browser.driver.get(cluster.nodes().url("n1") + "/#zookeeper");
         browser.awaitText("Connection string " + cluster.connectionString());
         followsAZnodeThatItsAclHides(client);
@@ -63,6 +64,20 @@ class ServicesConsoleTest {
       List.of("No response from n2. The string may be incomplete", "the group zk_1 has not responded").forEach(browser::awaitText);
       browser.check("zookeeper-without-majority");
     }
+  }
+
+  private void logsInForAProtectedScreen(LocalCluster nodes) throws Exception {
+    browser.driver.get(nodes.url("n1") + "/#zookeeper");
+    browser.awaitText("flotilla console logs you in");
+    browser.check("login-for-a-screen");
+    browser.press("Jobs");
+    browser.awaitText("Log in to see those with code");
+    browser.driver.get(nodes.url("n1") + "/#login?token=flotilla_link_used");
+    browser.awaitText("This link has been used, or has expired");
+    browser.logIn(nodes);
+    browser.press("Log out");
+    browser.awaitText("Log in");
+    browser.logIn(nodes);
   }
 
   private static void fill(ZooKeeper client) throws Exception {

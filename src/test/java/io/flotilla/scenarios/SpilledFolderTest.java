@@ -64,10 +64,10 @@ class SpilledFolderTest {
     startRaised("restored");
     Await.until("the planner knows the room on disk", () ->
         node.json("GET", "/v1/nodes/n1", "").path("freeBytes").asLong() > 2L * KEYS * VALUE_BYTES);
-    run("backup", "restore", "rescued.gz", "--endpoint", node.url());
-    run("backup", "create", "again.gz", "--endpoint", node.url());
+    run("backup", "restore", "rescued.gz", "--endpoint", node.url(), "--data", node.data());
+    run("backup", "create", "again.gz", "--endpoint", node.url(), "--data", node.data());
     assertThat(valuesOf("again.gz")).isEqualTo(written);
-    EqualReplicas.assertAt(node.url());
+    EqualReplicas.assertAt(node);
     node.kill();
 
     node.start("damaged", config());

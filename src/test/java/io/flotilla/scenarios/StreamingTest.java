@@ -65,8 +65,8 @@ class StreamingTest {
   }
 
   private String runExample(String options) throws IOException, InterruptedException {
-    Cli.Result result = Cli.script(folder, "E='%s'; ./flotilla mr stream --endpoint %s --output %s --file \"$E/total.py\" --reducer 'python3 total.py' %s"
-        .formatted(EXAMPLES, cluster.url("n1"), output, options));
+    Cli.Result result = Cli.script(folder, "E='%s'; ./flotilla mr stream --data %s --output %s --file \"$E/total.py\" --reducer 'python3 total.py' %s"
+        .formatted(EXAMPLES, cluster.folder(), output, options));
     assertThat(result.status()).as(result.toString()).isZero();
     return result.out();
   }

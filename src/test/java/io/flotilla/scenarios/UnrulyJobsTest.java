@@ -79,7 +79,8 @@ class UnrulyJobsTest {
   @Test
   void aSkippedKeyCountsWithAllItsValues() throws Exception {
     Cli.Result result = Cli.run(folder, "mr", "run", Unruly.class.getName(), "--jar", jar.toString(), "--reducers", "1",
-        "--input", write("poison\npoison\na\nb\nc\n"), "--output", newPath().toString(), "--endpoint", cluster.url("n1").toString());
+        "--input", write("poison\npoison\na\nb\nc\n"), "--output", newPath().toString(), "--endpoint", cluster.url("n1").toString(),
+        "--data", "cluster");
     assertThat(result.status()).as(result.toString()).isZero();
     assertThat(result.out()).contains("2 bad records");
     assertThat(result.err()).contains("warning", "2 bad records");

@@ -81,6 +81,13 @@ public final class SettingsReader {
         _ -> true, "a list of prefixes, such as config/,flags/");
   }
 
+  /** Host names without a port. Each may begin with {@code *.}. */
+  public List<String> hostNames(String key) {
+    return read(key, path -> texts(path).stream().map(String::strip).filter(text -> !text.isEmpty()).toList(),
+        names -> names.stream().allMatch(name -> name.matches("(\\*\\.)?[\\w.-]+")),
+        "a list of host names without ports, such as store,*.example.com");
+  }
+
   /** A list, or one text with commas, because an option {@code -Dkey=value} can only give a text. */
   private List<String> texts(String path) {
     return root.getAnyRef(path) instanceof String text ? List.of(text.split(",", -1)) : root.getStringList(path);

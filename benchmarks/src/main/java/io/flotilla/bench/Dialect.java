@@ -97,7 +97,7 @@ interface Dialect {
 
     private static byte[] head(String path, int bytesWithoutKey) {
       int encodedKeyBytes = Base64.getEncoder().encode(new byte[Keys.LENGTH]).length;
-      return ascii("POST %s HTTP/1.1\r\nHost: etcd\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n{\"key\":\""
+      return ascii("POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n{\"key\":\""
           .formatted(path, bytesWithoutKey + encodedKeyBytes));
     }
 

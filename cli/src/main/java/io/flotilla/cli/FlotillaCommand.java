@@ -3,6 +3,7 @@ package io.flotilla.cli;
 import io.flotilla.cli.admin.AccessCommand;
 import io.flotilla.cli.admin.BalanceCommand;
 import io.flotilla.cli.admin.CheckReplicasCommand;
+import io.flotilla.cli.admin.ConsoleCommand;
 import io.flotilla.cli.admin.GroupsCommand;
 import io.flotilla.cli.admin.LogLevelCommand;
 import io.flotilla.cli.admin.MovesCommand;
@@ -55,7 +56,7 @@ import picocli.CommandLine.ScopeType;
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class,
-      NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
+      ConsoleCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
       QuotaCommand.class, BackupCommand.class, RestoredCommand.class, RecoverCommand.class, CheckReplicasCommand.class, ZkCommand.class,
       EtcdCommands.class, LogLevelCommand.class, TablesCommand.class,

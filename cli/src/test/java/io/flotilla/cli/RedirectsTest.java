@@ -3,6 +3,7 @@ package io.flotilla.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.node.LocalToken;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,6 +54,20 @@ class RedirectsTest {
 
     assertThat(status).as(flotilla.err()).isZero();
     assertThat(credentials).containsExactly("Bearer secret", "Bearer secret", null);
+  }
+
+  @Test
+  void aLocalTokenPassesTheOtherEndpointsAndIsNotRedirected(@TempDir Path data) throws IOException {
+    String last = serve(200, _ -> "");
+    String own = serve(302, target -> "http://" + last + target);
+    String other = serve(401, _ -> "");
+    Files.writeString(data.resolve(LocalToken.FILE), "secret");
+    Files.writeString(data.resolve(LocalToken.ADDRESS_FILE), ProcessHandle.current().pid() + " " + own.replace(':', ' ') + "\n");
+
+    int status = flotilla.run("kv", "get", "a", "--endpoint", "http://" + other + ",http://" + own, "--data", data.toString());
+
+    assertThat(status).as(flotilla.err()).isZero();
+    assertThat(credentials).containsExactly(null, "Bearer secret", null);
   }
 
   @ParameterizedTest

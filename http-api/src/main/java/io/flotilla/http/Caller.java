@@ -10,15 +10,34 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The sender of a request. Each {@code checkX} method answers 403 if a permission is missing. Its message names the refused part, {@code place}.
+ * The sender of a request. Each {@code checkX} method answers 403 if a permission is missing, or 401 if the caller has sent no
+ * credential. Its message names the refused part, {@code place}.
  *
- * @param name empty without access control
- * @param tokenId empty unless a token has proved the name
+ * @param name empty without access control, unless the caller has sent a user's token
+ * @param tokenId empty unless the caller has sent a token
  * @param latest looks the credential up again, for requests that last
  */
 public record Caller(String name, String tokenId, Permissions permissions, Supplier<Optional<Caller>> latest) {
-  public static final Caller UNCHECKED = new Caller("", "", Permissions.ALL, () -> Optional.of(Caller.UNCHECKED));
+  /** For each 401. */
+  public static final String TOKEN_ADVICE = "An administrator's token is in the file access-token in the node's data folder, such as "
+      + ".flotilla/n1/access-token. Send it to that node, in the header 'Authorization: Bearer TOKEN'";
   public static final Caller STRANGER = new Caller("", "", Permissions.NONE, Optional::empty);
+
+  /** A caller without a credential. */
+  public static Caller anonymous(Permissions permissions) {
+    return new Caller("", "", permissions, () -> Optional.of(anonymous(permissions)));
+  }
+
+  public boolean isAnonymous() {
+    return name.isEmpty() && tokenId.isEmpty();
+  }
+
+  /** For what a permission allows only to a known user. With {@code flotilla.insecure = on}, no caller needs a token. */
+  public void checkHasToken(String place) {
+    if (isAnonymous() && !permissions.admin()) {
+      throw unauthorized(place + ": needs a token");
+    }
+  }
 
   public void check(String place, RequiredPermission required) {
     if (!required.isMetBy(permissions)) {
@@ -54,7 +73,14 @@ public record Caller(String name, String tokenId, Permissions permissions, Suppl
   }
 
   public RefusedException forbidden(String place, String permission) {
+    if (isAnonymous()) {
+      return unauthorized("%s: needs a token with the permission %s".formatted(place, permission));
+    }
     return Problem.of(Problem.Kind.FORBIDDEN, "%s: %s lacks the permission %s".formatted(place, name, permission))
         .with(Map.of("missing", "permission")).refused();
+  }
+
+  private static RefusedException unauthorized(String detail) {
+    return Problem.of(Problem.Kind.UNAUTHORIZED, detail + ". " + TOKEN_ADVICE).refused();
   }
 }

@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import io.flotilla.cluster.access.AccessMode;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.net.AdvertisedUrl;
 import io.flotilla.net.ConnectionPool;
@@ -15,7 +16,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,18 +32,17 @@ import java.util.function.Predicate;
  * @param bodyTimeout for receiving a whole body
  * @param tls how to serve HTTPS; empty: plain HTTP
  * @param cachedPrefixes near-caches may hold the keys that begin with one of these
- * @param controlsAccess whether requests need a name, {@code flotilla.access}
  */
 public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, ConnectionBudget connections,
     long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
-    Optional<TlsSettings> tls, List<String> cachedPrefixes, boolean controlsAccess, ProtocolSettings protocol) {
+    Optional<TlsSettings> tls, List<String> cachedPrefixes, AccessSettings access, ProtocolSettings protocol) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
   public static final String MAX_VALUE_SIZE = "flotilla.kv.max-value-size";
   static final String MAX_BATCH_SIZE = "flotilla.http.max-batch-size";
+  static final String ADVERTISED_URL = "flotilla.http.advertised-url";
 
-  private static final String ADVERTISED_URL = "flotilla.http.advertised-url";
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
 
@@ -75,7 +74,7 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
         tls,
         reader.prefixes("flotilla.http.cached-prefixes"),
-        controlsAccess(root),
+        AccessSettings.from(root),
         ProtocolSettings.from(reader));
   }
 
@@ -86,8 +85,12 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
 
   /** What {@code flotilla.access} comes to. It holds for the ports of ZooKeeper and etcd too. */
   public static boolean controlsAccess(Config root) {
-    SettingsReader reader = SettingsReader.of(root);
-    return reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(root) : reader.isOn("flotilla.access");
+    return AccessSettings.modeOf(root) == AccessMode.CONTROLLED;
+  }
+
+  /** Whether each request needs a credential. */
+  public boolean controlsAccess() {
+    return access.mode() == AccessMode.CONTROLLED;
   }
 
   /** The value of {@link #BIND_HOST}, if it is set. */
@@ -100,25 +103,6 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
     OpenFiles files = limits.files().withFileStore(S3Settings.isOn(root));
     int both = ZooKeeperSettings.isOn(root) ? files.forHttpBesideZooKeeper() : files.forHttp();
     return EtcdSettings.isOn(root) ? both / 2 : both;
-  }
-
-  /**
-   * Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes.
-   * So do the advertised addresses, because a proxy or a tunnel forwards from them.
-   */
-  private static boolean isLocal(Config root) {
-    SettingsReader reader = SettingsReader.of(root);
-    List<String> hosts = new ArrayList<>(List.of(reader.text("flotilla.http.host"), reader.text("flotilla.remoting.host")));
-    remotingBindHost(reader).ifPresent(hosts::add);
-    AdvertisedUrl.read(reader, ADVERTISED_URL).map(URI::getHost).ifPresent(hosts::add);
-    if (ZooKeeperSettings.isOn(root)) {
-      hosts.add(reader.text(ZooKeeperSettings.HOST));
-    }
-    if (EtcdSettings.isOn(root)) {
-      hosts.add(reader.text(EtcdSettings.HOST));
-      AdvertisedUrl.read(reader, EtcdSettings.ADVERTISED_URL).map(URI::getHost).ifPresent(hosts::add);
-    }
-    return hosts.stream().allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
   }
 
   /** False if the host is unknown. */

@@ -9,6 +9,9 @@ import ch.qos.logback.core.read.ListAppender;
 import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.mapreduce.job.JobClient.JobReply;
+import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.JobStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
@@ -28,6 +32,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** The table in {@code access.csv}, and the rules for credentials. */
@@ -39,16 +46,27 @@ class AccessTest {
 
   private record Row(String allowed, String method, String path, String body) {}
 
-  private final TestServer server = new TestServer("flotilla { access = on, mapreduce.folders = [/jobs], http.cached-prefixes = [a, b] }");
+  private TestServer server = start("access = on");
+
+  private static TestServer start(String settings) {
+    return new TestServer("flotilla { mapreduce.folders = [/jobs], http.cached-prefixes = [a, b], %s }".formatted(settings));
+  }
+
+  private void restartWith(String settings) {
+    server.close();
+    server = start(settings);
+  }
 
   @AfterEach
   void stop() {
     server.close();
   }
 
-  @Test
-  void eachRoleGetsTheAnswersOfTheTable() throws IOException {
-    Map<String, String> tokens = new TreeMap<>(Map.of("-", ""));
+  @ParameterizedTest
+  @ValueSource(strings = {"access = on", "access = auto"})
+  void eachRoleGetsTheAnswersOfTheTable(String settings) throws IOException {
+    restartWith(settings);
+    Map<String, String> tokens = new TreeMap<>(settings.endsWith("on") ? Map.of("-", "") : Map.of());
     ROLES.forEach((role, permissions) -> tokens.put(role, add(role, permissions, "")));
     for (Row row : table()) {
       tokens.forEach((role, token) -> {
@@ -57,6 +75,71 @@ class AccessTest {
             .isIn(isAllowed ? List.of(200, 201, 202, 404, 503) : List.of(token.isEmpty() ? 401 : 403));
       });
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"access = auto", "access = off"})
+  void withoutAccessControlACallerWithoutATokenIsAnOrdinaryUser(String settings) throws IOException {
+    restartWith(settings);
+    String ordinary = add("ordinary", "{'write':['','etcd://'],'operate':true,'jobs':true}", "");
+    for (Row row : table()) {
+      boolean needsToken = row.body.contains("/jobs") || row.path.equals("/v1/files/damaged")
+          || (row.method.equals("POST") && row.path.startsWith("/v1/session"));
+      boolean isRefused = needsToken || send(ordinary, row.method, row.path, row.body).statusCode() == 403;
+      assertThat(send("", row.method, row.path, row.body).statusCode()).as("%s", row)
+          .isIn(isRefused ? List.of(401) : List.of(200, 201, 202, 404, 503));
+    }
+    assertThat(send("", "GET", "/v1/zookeeper/data", "").body()).contains("admin", "access-token", "Authorization: Bearer");
+    assertThat(status("flotilla_unknown")).isEqualTo(401);
+  }
+
+  @Test
+  void anInsecureNodeAllowsEverythingButObeysAToken() {
+    restartWith("insecure = on");
+    String reader = add("reader", "{'read':['config/']}", "");
+
+    assertThat(send("", "GET", "/v1/access", "").statusCode()).isEqualTo(200);
+    assertThat(send(reader, "PUT", "/v1/kv/orders/1", "").statusCode()).isEqualTo(403);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kv:in/, 200", "/jobs/in, 401", "s3://b/in, 401"})
+  void aCallerWithoutATokenSeesAndCancelsOnlyJobsOnKeys(String input, int status) {
+    restartWith("access = auto");
+    JobStatus job = FakeJobs.running("job-1", new JobSpec("sort", List.of(input), "kv:out/", 1, new TreeMap<>(), Optional.empty()));
+
+    server.jobs.answerWith(new JobReply.Listed(List.of(job)));
+    assertThat(send("", "GET", "/v1/mapreduce/jobs", "").body().contains("job-1")).isEqualTo(status == 200);
+    server.jobs.answerWith(new JobReply.Found(job));
+    assertThat(Stream.of("GET", "DELETE")).map(method -> send("", method, "/v1/mapreduce/jobs/job-1", "").statusCode())
+        .containsOnly(status);
+  }
+
+  /** Otherwise a retry at a node whose token the command line lacks would be applied again. */
+  @Test
+  void withoutAccessControlTheLocalTokenSharesSessionsWithCallersWithoutAToken() {
+    restartWith("access = auto");
+    String session = UUID.randomUUID().toString();
+    for (String token : List.of("", TestServer.LOCAL_TOKEN)) {
+      send(token, "PUT", "/v1/kv/a", "", "Flotilla-Session", session, "Flotilla-Sequence", "0");
+    }
+    assertThat(server.store.stamps()).hasSize(2).containsOnly(server.store.stamps().getFirst());
+  }
+
+  @Test
+  void aLinkLogsOneBrowserIn() {
+    restartWith("access = auto");
+    send(TestServer.LOCAL_TOKEN, "GET", "/v1/access", ""); // This server reads the users only on request.
+    String once = Json.parse(send(TestServer.LOCAL_TOKEN, "POST", "/v1/session/links", "").body().getBytes(StandardCharsets.UTF_8))
+        .required("token").asText();
+    String cookie = send(once, "POST", "/v1/session", "").headers().firstValue("Set-Cookie").orElseThrow();
+
+    assertThat(send(once, "POST", "/v1/session", "").statusCode()).isEqualTo(401);
+    assertThat(send("", "GET", "/v1/access", "", "Cookie", cookie).statusCode()).isEqualTo(200);
+    assertThat(send("", "POST", "/v1/session/links", "", "Cookie", cookie).statusCode()).isEqualTo(400);
+    send("", "DELETE", "/v1/session", "", "Cookie", cookie);
+    assertThat(Stream.of("/v1/access", "/v1/cluster")).map(path -> send("", "GET", path, "", "Cookie", cookie).statusCode())
+        .containsExactly(401, 200);
   }
 
   @Test
@@ -137,14 +220,37 @@ class AccessTest {
   }
 
   @Test
-  void otherWebsitesAreRefusedEvenWithoutAccessControl() throws IOException {
-    try (TestServer open = new TestServer(""); Socket rebound = new Socket(InetAddress.getLoopbackAddress(), open.port())) {
+  void otherWebsitesAreRefusedEvenWithoutAccessControl() {
+    try (TestServer open = new TestServer("")) {
       assertThat(Stream.of("Sec-Fetch-Site same-site", "Origin null", "Origin http://127.0.0.1:1", "Origin http://127.0.0.1:" + open.port(),
           "Sec-Fetch-Site same-origin").map(header -> open.send("POST", "/v1/kv/a/append", "x", header.split(" ")).statusCode()))
           .containsExactly(403, 403, 403, 200, 200);
-      rebound.getOutputStream().write("GET /v1/kv/a HTTP/1.1\r\nHost: evil.example\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-      assertThat(rebound.getInputStream()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 403");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"evil.example, 403", "127.0.0.1.evil.example, 403", "localhost:8080, 200", "10.0.0.1, 200", "[::1]:80, 200",
+      "Proxy.example:443, 200", "store, 200"})
+  void withoutAccessControlOnlyKnownHostsAreServed(String host, int status) throws IOException {
+    restartWith("insecure = on, http { advertised-url = \"https://proxy.example\", allowed-hosts = [store] }");
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+      socket.getOutputStream().write("GET /v1/cluster HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n".formatted(host)
+          .getBytes(StandardCharsets.UTF_8));
+      assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 " + status);
+    }
+  }
+
+  @Test
+  void changesAreAuditedWithoutAccessControlToo() {
+    restartWith("access = auto");
+    List<String> lines = auditOf(() -> {
+      send("", "PUT", "/v1/kv/a", "value");
+      send("", "POST", "/v1/nodes/n1/drain", "");
+      send(TestServer.LOCAL_TOKEN, "PUT", "/v1/access/ann", "{}");
+    });
+
+    assertThat(lines).satisfiesExactly(line -> assertThat(line).contains("\"token\":\"\"", "POST /v1/nodes/n1/drain"),
+        line -> assertThat(line).contains("\"token\":\"local\"", "PUT /v1/access/ann"));
   }
 
   @Test
@@ -213,6 +319,6 @@ class AccessTest {
     List<String> headers = new ArrayList<>(List.of(more));
     headers.addAll(List.of("Content-Type", path.equals("/v1/pipeline") ? "application/jsonl" : "application/json"));
     headers.addAll(token.isEmpty() ? List.of() : List.of("Authorization", "Bearer " + token));
-    return server.send(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
+    return server.sendAsIs(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
   }
 }

@@ -105,6 +105,7 @@ class BrowseRoutesTest {
     create("/empty", new byte[0], PERSISTENT);
     URLConnection download = URI.create("http://127.0.0.1:%d/v1/zookeeper/data?path=/binary".formatted(server.port()))
         .toURL().openConnection();
+    download.setRequestProperty("Authorization", "Bearer " + TestServer.LOCAL_TOKEN);
 
     try (InputStream body = download.getInputStream()) {
       assertThat(Arrays.mismatch(body.readAllBytes(), data)).isEqualTo(-1);

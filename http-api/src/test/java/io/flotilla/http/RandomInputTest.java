@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.access.Permissions;
 import io.flotilla.http.jobs.JobParser;
 import io.flotilla.http.store.BatchParser;
 import io.flotilla.http.store.EntityTags;
@@ -33,7 +34,7 @@ class RandomInputTest {
 
   @Test
   void aBatch() {
-    check(BATCH, body -> BatchParser.parse(body, 100, Caller.UNCHECKED));
+    check(BATCH, body -> BatchParser.parse(body, 100, Caller.anonymous(Permissions.ALL)));
   }
 
   @Test

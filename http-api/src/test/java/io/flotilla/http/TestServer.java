@@ -12,6 +12,8 @@ import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.S3KeyClient;
+import io.flotilla.cluster.access.Secrets;
+import io.flotilla.cluster.access.Users;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
@@ -141,6 +143,7 @@ final class TestServer implements AutoCloseable {
   volatile RequestListener requests = RequestListener.NONE;
   final List<Route> routes;
   final HttpServer.Binding binding;
+  private final boolean controlsAccess;
   private final ActorTestKit testKit;
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -154,6 +157,7 @@ final class TestServer implements AutoCloseable {
     HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers,
         budgetNanos::get, request -> requests.onServed(request));
     routes = setup.routes();
+    controlsAccess = setup.http().settings().controlsAccess();
     binding = HttpServer.start(testKit.system(), LOOPS, setup).toCompletableFuture().join();
   }
 
@@ -166,8 +170,11 @@ final class TestServer implements AutoCloseable {
       LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock, RequestListener requests) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config, ProcessLimits.ofProcess(), new ConnectionPool(new Memory(256 << 20, 256 << 20)));
+    GroupClient meta = new LocalMeta(2);
+    AccessClient access = new AccessClient(meta);
+    Users users = new Users(settings.access().mode(), Secrets.hash(LOCAL_TOKEN), access::copy, InstantSource.system());
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock,
-        new Throttles(config, RaftClock.system(), new ClientTime(system, RaftClock.system())::after).of(ClientPort.REST), cluster.quotas);
+        new Throttles(config, RaftClock.system(), new ClientTime(system, RaftClock.system())::after).of(ClientPort.REST), cluster.quotas, users);
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     RaftClock clock = RaftClock.system();
@@ -176,8 +183,6 @@ final class TestServer implements AutoCloseable {
     NodeQuestions questions = new NodeQuestions(system, Contact.unknown("self"), directory, actors, () -> 1);
     CoordinationClient client = new CoordinationClient(store, NO_GROUPS, directory, new ClientTime(system, clock),
         new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
-    GroupClient meta = new LocalMeta(2);
-    AccessClient access = new AccessClient(meta);
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
@@ -228,7 +233,7 @@ final class TestServer implements AutoCloseable {
         new OperationsRoutes(cluster, Optional::empty, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
-    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins),
+    return new HttpServer.Setup(http, routes, new Credentials(users, logins),
         () -> cluster.identity, cluster.admission, metrics, requests);
   }
 
@@ -242,8 +247,15 @@ final class TestServer implements AutoCloseable {
     jobs.reset();
   }
 
-  /** Sends a request, and compares it and its answer with the description. {@code headers} has names and values. */
+  /** Like {@link #sendAsIs}. Without access control, a request without a token gets the local one, as from the command line. */
   HttpResponse<String> send(String method, String path, String body, String... headers) {
+    boolean addsToken = !controlsAccess && !List.of(headers).contains("Authorization");
+    Stream<String> token = addsToken ? Stream.of("Authorization", "Bearer " + LOCAL_TOKEN) : Stream.empty();
+    return sendAsIs(method, path, body, Stream.concat(Stream.of(headers), token).toArray(String[]::new));
+  }
+
+  /** Sends a request, and compares it and its answer with the description. {@code headers} has names and values. */
+  HttpResponse<String> sendAsIs(String method, String path, String body, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d%s".formatted(port(), path)))
         .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     for (int i = 0; i < headers.length; i += 2) {

@@ -1,7 +1,6 @@
 package io.flotilla.node;
 
 import com.typesafe.config.Config;
-import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.etcd.EtcdService;
@@ -30,7 +29,6 @@ import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -65,28 +63,19 @@ final class EtcdFrontend implements ServiceFrontend {
     List<Route> routes = Stream.of(new EtcdRoutes(node.groups(), node.directory()).routes(),
         new EtcdImportRoutes(node.groups(), node.directory(), maxRequestBytes, http.bodies(), blocking).routes())
         .flatMap(List::stream).toList();
-    List<Service> services = settings.map(on -> startWithPort(on, node, accessOf(node, http), registry))
+    List<Service> services = settings.map(on -> startWithPort(on, node, http, registry))
         .orElseGet(() -> List.of(EtcdService.withoutGateway(node)));
     return new Started(services, routes, new EtcdGauges(registry, node.groups()));
   }
 
-  private static Access accessOf(NodeContext node, HttpContext http) {
-    if (!http.settings().controlsAccess()) {
-      return Access.OFF;
-    }
-    AccessClient names = new AccessClient(node.groups());
-    names.follow(node.time());
-    return Access.on(names::copy, InstantSource.system(), new EtcdAudit());
-  }
-
-  private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, Access access,
-      MeterRegistry registry) {
+  private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, HttpContext http, MeterRegistry registry) {
     EtcdMetrics metrics = new EtcdMetrics(registry);
     EtcdSeries series = new EtcdSeries(node, metrics);
     RocksPersistence.get(node.system()).reportSyncsTo(series::synced);
     Path spool = PersistenceSettings.from(node.system().settings().config()).directory().resolve("spool");
-    Gateway gateway = new Gateway(node, settings.gateway(), access, series, spool);
-    EtcdPort port = new EtcdPort(settings.port(), EventLoops.of(node.system()), gateway, series, node.admission()::isOpen);
+    Gateway gateway = new Gateway(node, settings.gateway(), new Access(http.users(), new EtcdAudit()), series, spool);
+    EtcdPort port = new EtcdPort(settings.port(), http.settings().access().hosts(), EventLoops.of(node.system()), gateway, series,
+        node.admission()::isOpen);
     metrics.show(port, gateway);
     String url = settings.advertisedUrl().map(URI::toString).orElseGet(() -> urlOf(settings.port(), node));
     return List.of(EtcdService.withGateway(node, gateway, url, PageLimits.USUAL), port);

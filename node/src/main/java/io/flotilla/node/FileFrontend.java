@@ -105,7 +105,7 @@ final class FileFrontend implements ServiceFrontend {
     S3Access access = new S3Access(keys);
     FileService files = FileService.start(node, node.groups(), openPlatform(node), settings);
     objects = Optional.of(files.objects());
-    S3Port port = openS3Port(files, access, new S3Metrics(metrics), node);
+    S3Port port = openS3Port(files, access, new S3Metrics(metrics), node, http);
     return new Started(List.of(files, ChunkEraser.start(node, folder), access, port), routesOf(Optional.of(files), http),
         new FileGauges(metrics, files.admin()));
   }
@@ -127,9 +127,9 @@ final class FileFrontend implements ServiceFrontend {
   }
 
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
-  private S3Port openS3Port(FileService files, S3Access keys, S3Events events, NodeContext node) {
+  private S3Port openS3Port(FileService files, S3Access keys, S3Events events, NodeContext node, HttpContext http) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, new FileHealth(node, files, keys), events,
+      return new S3Port(s3.orElseThrow(), http.settings().access().hosts(), files.objects(), keys, new FileHealth(node, files, keys), events,
           node.requests(), node.admission()::isOpen, node::folderLevel);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());

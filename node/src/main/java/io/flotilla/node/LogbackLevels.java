@@ -58,10 +58,7 @@ final class LogbackLevels implements LogLevels {
     this.configuredPekko = pekko.logLevel();
     // With a level of its own, a logger ignores the changes of its parents.
     log.setLevel(Level.INFO);
-    Logger audit = loggers.getLogger(AuditLog.LOGGER);
-    if (audit.isInfoEnabled()) {
-      audit.setLevel(Level.INFO);
-    }
+    loggers.getLogger(AuditLog.LOGGER).setLevel(Level.INFO);
     var _ = loggers.getLogger(RequestMonitor.LOGGER); // Otherwise it would be unknown until the first slow request.
     var _ = loggers.getLogger(RequestMonitor.REFUSALS_LOGGER);
     system.registerOnTermination((Runnable) this::close);

@@ -87,10 +87,17 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     context.watch(wiring.manager());
     context.pipeToSelf(RocksPersistence.get(context.getSystem()).failure(), (cause, _) -> new DiskFailed(cause));
     if (settings.servedUrl().isPresent()) {
-      context.pipeToSelf(wiring.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
+      context.pipeToSelf(wiring.serveHttp().thenApply(this::published),
+          (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
     } else {
       onStarted();
     }
+  }
+
+  /** Does not wait for the mailbox, because a command that gets its first response may need the local token next. */
+  private HttpServer.Binding published(HttpServer.Binding binding) {
+    LocalToken.writeAddress(settings.folder(), binding.address());
+    return binding;
   }
 
   /**

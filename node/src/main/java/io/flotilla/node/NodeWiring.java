@@ -107,13 +107,13 @@ final class NodeWiring {
     NodeContext node = core.context();
     watchDelays(node);
     links.ifPresent(on -> announce(on, node));
+    AccessFrontend access = new AccessFrontend(node, settings.http(), settings.folder());
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime,
-        node.throttles().of(ClientPort.REST), node.quotas());
+        node.throttles().of(ClientPort.REST), node.quotas(), access.users());
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
-    AccessFrontend access = AccessFrontend.start(node, http, settings.folder());
     credentials = access.credentials();
-    add(access.started());
+    add(access.start(http));
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
     reportHealth(node);
     add(new ServiceFrontend.Started(List.of(new CheckService(node, settings.config(), BuildInfo.version())), checkRoutes(node),

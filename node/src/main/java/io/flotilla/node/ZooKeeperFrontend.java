@@ -55,10 +55,11 @@ final class ZooKeeperFrontend implements ServiceFrontend {
 
   static ZooKeeperSettings checked(Config config, ConnectionPool pool) {
     SettingsReader reader = SettingsReader.of(config);
-    // With access = off, TLS would only ask a client for its certificate, and also admit one without any.
     boolean needsProtection = !reader.isOn("flotilla.insecure")
         && !HttpSettings.hasAddress(reader.text(ZooKeeperSettings.HOST), InetAddress::isLoopbackAddress);
-    ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config),
+    // By itself, TLS would only ask a client for its certificate, and also admit one without any.
+    boolean hasClientCa = !reader.anyText(ZooKeeperSettings.TLS + ".client-ca").isEmpty();
+    ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || hasClientCa || HttpSettings.controlsAccess(config),
         ProcessLimits.ofProcess().withFileStore(S3Settings.isOn(config)), pool);
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
     if (needsProtection) {

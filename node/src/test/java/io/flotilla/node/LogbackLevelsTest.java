@@ -8,6 +8,8 @@ import static org.slf4j.event.Level.WARN;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.core.joran.spi.JoranException;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.RefusedException;
 import io.flotilla.http.access.AuditLog;
@@ -112,6 +114,18 @@ class LogbackLevelsTest {
 
     assertThatThrownBy(() -> levels.change("f.audit", WARN, TIME)).isInstanceOf(RefusedException.class);
     assertThat(levelOf(AuditLog.LOGGER)).isEqualTo(Level.INFO);
+  }
+
+  @Test
+  void theConfiguredLevelDoesNotTurnTheAuditLogOff() throws JoranException {
+    LoggerContext ofNode = new LoggerContext();
+    ofNode.putProperty("flotilla.log.level", "ERROR");
+    JoranConfigurator configurator = new JoranConfigurator();
+    configurator.setContext(ofNode);
+    configurator.doConfigure(LogbackLevels.class.getResource("/logback.xml"));
+
+    assertThat(ofNode.getLogger(PEER).getEffectiveLevel()).isEqualTo(Level.ERROR);
+    assertThat(ofNode.getLogger(AuditLog.LOGGER).getEffectiveLevel()).isEqualTo(Level.INFO);
   }
 
   @Test

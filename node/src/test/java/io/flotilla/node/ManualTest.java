@@ -1,6 +1,7 @@
 package io.flotilla.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
@@ -52,6 +53,7 @@ class ManualTest {
   private final HttpClient http = HttpClient.newHttpClient();
   private final ActorTestKit testKit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
   private String url;
+  private Path tokenFile;
 
   @AfterEach
   void stop() {
@@ -63,6 +65,7 @@ class ManualTest {
   void everyRouteIsDescribedWithItsPermissionAndEveryMetricWithItsLabels() throws Exception {
     NodeSettings settings = settings();
     url = settings.httpUrl();
+    tokenFile = settings.folder().resolve(LocalToken.FILE);
     try (DataDirectory data = DataDirectory.open(settings.folder(), "n1")) {
       EventLoops loops = new EventLoops("flotilla-loop", 1);
       ActorSystem<NodeGuardian.Command> node = NodeGuardian.start(settings, data, loops, new CompletableFuture<>());
@@ -162,6 +165,7 @@ class ManualTest {
   private HttpResponse<String> send(String method, String path, String body) {
     String json = body.replace('\'', '"');
     HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).header("Content-Type", "application/json")
+        .header("Authorization", "Bearer " + assertDoesNotThrow(() -> Files.readString(tokenFile)).strip())
         .method(method, HttpRequest.BodyPublishers.ofString(json)).build();
     return ApiContract.checked(http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join(), json);
   }

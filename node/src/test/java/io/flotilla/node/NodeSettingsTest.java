@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.http.HttpSettings;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -117,9 +118,27 @@ class NodeSettingsTest {
 
   @ParameterizedTest
   @CsvSource({"'', false", "access = on, true", "'http.host = 0.0.0.0, insecure = on', false",
-      "'http { host = 0.0.0.0, tls { certificate = a, key = b } }', true"})
-  void accessControlIsOnBeyondLoopback(String settings, boolean isOn) {
+      "'http { host = 0.0.0.0, tls { certificate = a, key = b } }', true",
+      "'insecure = on, http.tls { certificate = a, key = b, client-ca = c }', true",
+      "'etcd { port = 2379, tls { certificate = a, key = b, client-ca = c } }', true"})
+  void accessControlIsOnBeyondLoopbackOrWithAClientCa(String settings, boolean isOn) {
     assertThat(NodeSettings.from(with("flotilla { %s }".formatted(settings))).http().controlsAccess()).isEqualTo(isOn);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"evil.example:8080, false", "example.com, false", "10.0.0.1:8080, true", "a.Example.com., true", "logs.s3.test, true"})
+  void anInsecureNodeOnAllAddressesServesOnlyKnownHosts(String host, boolean isServed) {
+    HttpSettings http = NodeSettings.from(with("""
+        flotilla { insecure = on, http { host = 0.0.0.0, allowed-hosts = "*.example.com" }, files { enabled = on, s3.domain = s3.test } }
+        """)).http();
+    assertThat(http.access().hosts().refusalOf(host).isEmpty()).isEqualTo(isServed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http", "etcd"})
+  void aClientCaIsRefusedIfAccessControlIsOff(String block) {
+    Config config = with("flotilla { access = off, etcd.port = 2379, %s.tls { certificate = a, key = b, client-ca = c } }".formatted(block));
+    assertThatThrownBy(() -> NodeSettings.from(config)).hasMessageContainingAll("flotilla.access = off", block + ".tls.client-ca");
   }
 
   private static Config with(String more) {

@@ -47,12 +47,13 @@ class ZooKeeperFrontendTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"0.0.0.0|off|true", "0.0.0.0|on|false", "127.0.0.1|off|false"})
-  void aPortBeyondLoopbackNeedsAuthenticationEvenWithoutAccessControl(String host, String insecure, boolean isRequired) {
+  @CsvSource(delimiter = '|', value = {"0.0.0.0|off|c|true", "0.0.0.0|on|c|true", "127.0.0.1|off|c|true", "0.0.0.0|on|''|false",
+      "127.0.0.1|off|''|false"})
+  void aClientCaNeedsAuthenticationEvenWithoutAccessControl(String host, String insecure, String ca, boolean isRequired) {
     var config = ConfigFactory.parseString("""
         flotilla { access = off, insecure = %s }
-        flotilla.zookeeper { port = 2181, host = %s, tls { certificate = a, key = b, client-ca = c } }
-        """.formatted(insecure, host)).withFallback(ConfigFactory.load());
+        flotilla.zookeeper { port = 2181, host = %s, tls { certificate = a, key = b, client-ca = "%s" } }
+        """.formatted(insecure, host, ca)).withFallback(ConfigFactory.load());
 
     assertThat(ZooKeeperFrontend.checked(config, new ConnectionPool(Memory.NONE)).gateway().requiresAuthentication())
         .isEqualTo(isRequired);

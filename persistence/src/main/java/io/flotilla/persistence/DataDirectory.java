@@ -34,7 +34,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   static final String LOCK_FILE = "LOCK";
   /** What a node creates, replaces and deletes in its folder, apart from the database. */
   private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token", "files",
-      "quarantine", "journal");
+      "http-address", "quarantine", "journal");
   private static final int MAX_HOLDER_BYTES = 64;
   /** The real paths of the folders that this JVM has locked. Closing a second channel to a lock file would release its lock. */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();

@@ -217,7 +217,7 @@ class EverythingTest {
   }
 
   private Cli.Result run(FullCluster cluster, String... arguments) throws IOException, InterruptedException {
-    return Cli.run(folder, Stream.of(List.of("backup"), List.of(arguments), List.of("--endpoint", cluster.url()))
+    return Cli.run(folder, Stream.of(List.of("backup"), List.of(arguments), cluster.options())
         .flatMap(List::stream).toArray(String[]::new));
   }
 }

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.embedded.FlotillaNode;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.scenarios.cluster.LocalTokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -68,11 +69,13 @@ final class FullCluster implements AutoCloseable {
     }
   }
 
+  private final Path firstData;
   private final int firstPort;
   private final List<FlotillaNode> nodes = new ArrayList<>();
 
   /** At most two nodes. */
   FullCluster(Path folder, int size, int firstPort, boolean awaitsRestore) {
+    this.firstData = folder.resolve("n1");
     this.firstPort = firstPort;
     String all = IntStream.range(0, size).mapToObj(i ->
         "{ id = n%d, host = 127.0.0.1, port = %d }".formatted(i + 1, firstPort + 5 * i)).collect(Collectors.joining(","));
@@ -98,6 +101,11 @@ final class FullCluster implements AutoCloseable {
     return "http://127.0.0.1:" + (firstPort + 1);
   }
 
+  /** The options with which a command reaches the first node as its administrator. */
+  List<String> options() {
+    return List.of("--endpoint", url(), "--data", firstData.toString());
+  }
+
   String zooKeeper() {
     return "127.0.0.1:" + (firstPort + 2);
   }
@@ -118,7 +126,7 @@ final class FullCluster implements AutoCloseable {
   /** In the body, an apostrophe stands for a quotation mark. */
   HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
     try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(HttpRequest.newBuilder(URI.create(url() + path)).header("Content-Type", "application/json")
+      return http.send(LocalTokens.request(URI.create(url() + path), firstData).header("Content-Type", "application/json")
           .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
               HttpResponse.BodyHandlers.ofString());
     }

@@ -217,7 +217,7 @@ class ProxyTest {
     Files.writeString(folder.resolve("hosts"), "127.0.0.2 node.test other.test\n127.0.0.1 node.test other.test\n");
     return Cli.script(folder, """
         export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=hosts
-        ./flotilla %s --endpoint %s --cacert ca.pem --data data --timeout 60""".formatted(arguments, url));
+        ./flotilla %s --endpoint %s --cacert ca.pem --token-file data/access-token --timeout 60""".formatted(arguments, url));
   }
 
   private String sampleFor(int upstreamPort) throws IOException {

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Runs the consistency check of all groups through its routes. */
@@ -18,24 +19,31 @@ public final class EqualReplicas {
 
   private EqualReplicas() {}
 
+  public static void assertAt(NodeProcess node) {
+    assertAt(URI.create(node.url()), Path.of(node.data()));
+  }
+
+  public static void assertAt(LocalCluster cluster, String id) {
+    assertAt(cluster.url(id), cluster.folder().resolve(id));
+  }
+
   /** A difference fails at once. A check that fails is repeated, because a replica may still be starting or catching up. */
-  public static void assertAt(String url) {
+  private static void assertAt(URI node, Path data) {
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      URI node = URI.create(url);
-      JsonNode groups = complete(http, "GET", node.resolve("/v1/registry")).required("groups");
+      JsonNode groups = complete(http, data, "GET", node.resolve("/v1/registry")).required("groups");
       assertThat(groups).isNotEmpty();
       for (JsonNode group : groups) {
-        JsonNode verdict = complete(http, "POST", node.resolve("/v1/groups/" + group.asText() + "/check"));
+        JsonNode verdict = complete(http, data, "POST", node.resolve("/v1/groups/" + group.asText() + "/check"));
         assertThat(verdict.path("outcome").asText()).as("%s", verdict).isEqualTo("equal");
       }
     }
   }
 
-  private static JsonNode complete(HttpClient http, String method, URI url) {
+  private static JsonNode complete(HttpClient http, Path data, String method, URI url) {
     return Await.value(method + " " + url, () -> {
-      HttpResponse<String> answer = send(http, method, url);
+      HttpResponse<String> answer = send(http, data, method, url);
       while (answer.statusCode() == 202) {
-        answer = send(http, "GET", url.resolve(answer.headers().firstValue("Location").orElseThrow()));
+        answer = send(http, data, "GET", url.resolve(answer.headers().firstValue("Location").orElseThrow()));
       }
       if (answer.statusCode() != 200) {
         throw new IOException(answer.statusCode() + " " + answer.body());
@@ -44,8 +52,9 @@ public final class EqualReplicas {
     });
   }
 
-  private static HttpResponse<String> send(HttpClient http, String method, URI url) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(url).timeout(Await.LIMIT).method(method, HttpRequest.BodyPublishers.noBody()).build();
+  private static HttpResponse<String> send(HttpClient http, Path data, String method, URI url) throws IOException, InterruptedException {
+    HttpRequest request = LocalTokens.request(url, data).timeout(Await.LIMIT)
+        .method(method, HttpRequest.BodyPublishers.noBody()).build();
     return ApiContract.checked(http.send(request, HttpResponse.BodyHandlers.ofString()), "");
   }
 }

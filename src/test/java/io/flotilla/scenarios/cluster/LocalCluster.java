@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.http.ApiContract;
-import io.flotilla.node.LocalToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -351,10 +350,9 @@ public final class LocalCluster implements AutoCloseable {
     });
   }
 
-  /** Has the node's local token, in case access control is on. */
-  private HttpRequest.Builder request(String id, String path) throws IOException {
-    Path token = folder.resolve(id).resolve(LocalToken.FILE);
-    return HttpRequest.newBuilder(url(id).resolve(path)).header("Authorization", "Bearer " + (Files.exists(token) ? Files.readString(token).strip() : ""));
+  /** A request with the node's local token. */
+  public HttpRequest.Builder request(String id, String path) {
+    return LocalTokens.request(url(id).resolve(path), folder.resolve(id));
   }
 
   private HttpResponse<String> send(HttpRequest request, String body) throws IOException {

@@ -31,12 +31,14 @@ public final class NodeProcess implements AutoCloseable {
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private Optional<Process> process = Optional.empty();
   private Path log;
+  private Path data;
 
   /** The node uses the port {@code httpPort} and the next one. */
   public NodeProcess(Path folder, String id, int httpPort) {
     this.folder = folder;
     this.id = id;
     this.httpPort = httpPort;
+    this.data = folder.resolve(id);
   }
 
   /** The setting that lists these nodes under {@code flotilla.cluster.KEY}. */
@@ -51,6 +53,11 @@ public final class NodeProcess implements AutoCloseable {
 
   public String url() {
     return "http://127.0.0.1:" + httpPort;
+  }
+
+  /** The data folder of its latest start, for the option {@code --data}. */
+  public String data() {
+    return data.toString();
   }
 
   /** The address of its actor system. */
@@ -87,7 +94,8 @@ public final class NodeProcess implements AutoCloseable {
         "flotilla { http.port = %d, remoting.port = %d }%n%s".formatted(httpPort, httpPort + 1, config));
     log = Path.of(file.toString().replace(".conf", ".log"));
     List<String> command = new ArrayList<>(program);
-    command.addAll(List.of("--id", id, "--config", file.toString(), "--data", folder.resolve(data).toString()));
+    this.data = folder.resolve(data);
+    command.addAll(List.of("--id", id, "--config", file.toString(), "--data", data()));
     process = Optional.of(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
   }
 
@@ -149,7 +157,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   public HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
-    return http.send(HttpRequest.newBuilder(URI.create(url() + path)).timeout(PATIENCE).header("Content-Type", "application/json")
+    return http.send(LocalTokens.request(URI.create(url() + path), data).timeout(PATIENCE).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
   }
 

@@ -140,7 +140,7 @@ class FirstReleaseTest {
   }
 
   private static Cli.Result flotilla(String... arguments) throws IOException, InterruptedException {
-    Stream<String> endpoint = Stream.of("--endpoint", "https://127.0.0.1:" + httpPort, "--cacert", "node.pem");
+    Stream<String> endpoint = Stream.of("--endpoint", "https://127.0.0.1:" + httpPort, "--cacert", "node.pem", "--data", "n1");
     return Cli.run(folder, Stream.concat(Stream.of(arguments), endpoint).toArray(String[]::new));
   }
 

@@ -75,6 +75,7 @@ final class GoldenFolder {
     Path first = Files.createDirectory(scratch.resolve("first"));
     String questions = fillAndKill(level, first);
     Files.delete(SingleNode.dataIn(first).resolve(LocalToken.FILE));
+    Files.delete(SingleNode.dataIn(first).resolve(LocalToken.ADDRESS_FILE));
     Zips.pack(SingleNode.dataIn(first), Levels.file(level, DATA));
     assertThat(Files.size(Levels.file(level, DATA))).isLessThan(MAX_BYTES);
     Files.write(Levels.file(level, BACKUP), Files.readAllBytes(first.resolve(BACKUP)));

@@ -76,6 +76,7 @@ class GoldenQuarantineTest {
     }
     for (String id : IDS) {
       Files.delete(folder.resolve(id).resolve(LocalToken.FILE));
+      Files.delete(folder.resolve(id).resolve(LocalToken.ADDRESS_FILE));
     }
     Zips.pack(folder, Levels.file(level, FILE));
   }

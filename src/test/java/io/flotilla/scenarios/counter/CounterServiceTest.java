@@ -188,7 +188,8 @@ class CounterServiceTest {
   /** Returns all output of the command. */
   private static String backup(Path folder, NodeProcess node, int status, String... arguments)
       throws IOException, InterruptedException {
-    Cli.Result result = Cli.run(folder, Stream.of(new String[] {"backup"}, arguments, new String[] {"--endpoint", node.url()})
+    String[] target = {"--endpoint", node.url(), "--data", node.data()};
+    Cli.Result result = Cli.run(folder, Stream.of(new String[] {"backup"}, arguments, target)
         .flatMap(Stream::of).toArray(String[]::new));
     assertThat(result.status()).as(result.err()).isEqualTo(status);
     return result.out() + result.err();

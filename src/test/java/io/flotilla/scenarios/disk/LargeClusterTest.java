@@ -52,7 +52,7 @@ class LargeClusterTest {
       node.start(node.id(), config);
     }
     NodeProcess n1 = nodes.getFirst();
-    Cli.until(result -> result.status() == 0, folder, "upgrade", "finish", "--endpoint", n1.url());
+    Cli.until(result -> result.status() == 0, folder, "upgrade", "finish", "--endpoint", n1.url(), "--data", n1.data());
 
     for (int i = 0; i < nodes.size(); i++) {
       killDuringWrites(nodes.get(i), nodes.get((i + 1) % nodes.size()));
@@ -71,7 +71,7 @@ class LargeClusterTest {
       Await.until(node.id() + " has one snapshot and one database for each group", () ->
           countFolders(node, "snapshots") == 2 && countFolders(node, "work") == 2);
     }
-    EqualReplicas.assertAt(n1.url());
+    EqualReplicas.assertAt(n1);
   }
 
   private void killDuringWrites(NodeProcess victim, NodeProcess asked) throws IOException {

@@ -65,7 +65,7 @@ class OneLargeNodeTest {
     node.startAfter(SMALL_HEAP, "n1", config);
     node.awaitReady();
     assertThat(folder.resolve("n1/rocksdb/records")).as("below level 2").doesNotExist();
-    Cli.until(result -> result.status() == 0, folder, "upgrade", "finish", "--endpoint", node.url());
+    Cli.until(result -> result.status() == 0, folder, "upgrade", "finish", "--endpoint", node.url(), "--data", node.data());
     MEBIBYTES.write(node, oldKeys, keys);
     node.kill();
     node.startAfter(SMALL_HEAP, "n1", config);
@@ -78,7 +78,7 @@ class OneLargeNodeTest {
     appendToAllAtOnce(HEAP_MIB);
     node.expect("POST", "/v1/batch", batch("{\"op\":\"delete\",\"key\":\"%s\"}"));
     assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
-    EqualReplicas.assertAt(node.url());
+    EqualReplicas.assertAt(node);
   }
 
   /** The commands are tiny, but each brings a whole value into memory. */

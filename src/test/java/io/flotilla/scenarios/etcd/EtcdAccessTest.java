@@ -24,7 +24,7 @@ class EtcdAccessTest {
     TlsSettings server = authority.issue("server", "localhost");
     authority.issue("kube", "kube");
     authority.issue("stranger", "stranger");
-    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on",
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1,
         "flotilla.etcd.tls.certificate=" + server.certificate(), "flotilla.etcd.tls.key=" + server.key(),
         "flotilla.etcd.tls.client-ca=" + authority.certificate())) {
       assertThat(cluster.flotilla("access add kube --write etcd://").status()).isZero();
@@ -99,6 +99,37 @@ class EtcdAccessTest {
           "'name':'cron','request':'/etcdserverpb.Maintenance/Defragment','status':403",
           "'name':'ops','request':'/etcdserverpb.Maintenance/Defragment','status':200",
           "'name':'','request':'/etcdserverpb.KV/Range','status':429");
+    }
+  }
+
+  @Test
+  void withoutAccessControlATokenIsObeyedAndASnapshotNeedsOne(@TempDir Path folder) throws Exception {
+    EtcdPrograms.assumeEtcd();
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.log.level=warn")) {
+      String reader = cluster.flotilla("access add cron --read etcd://config/ --token").out().strip();
+
+      Cli.Result result = EtcdPrograms.script(folder, cluster.url("n1"), """
+          try() { etcdctl "$@" 2>&1 | tail -n 1 | sed 's/.*etcdserver: //; s/)$//'; }
+          status() { curl -s -o /dev/null -w '%%{http_code}\\n' -H "$1" "$ETCDCTL_ENDPOINTS$2" "${@:3}"; }
+          try put config/a 1
+          try --user cron:%s get config/a
+          try --user cron:%<s put config/a 2
+          try --user cron:flotilla_revoked put config/a 2
+          try --user root:password-of-etcd put config/a 2
+          try snapshot save a.db | grep -o access-token
+          try %s snapshot save a.db
+          status 'Authorization: wrong' /v3/kv/range -d '{"key":"YQ=="}'
+          status 'Host: localhost' /v3/maintenance/hashkv -d '{}'
+          status 'Host: evil.example' /v3/kv/range -d '{"key":"YQ=="}'
+          status 'Host: evil.example' /metrics
+          status 'Host: evil.example' /health
+          """.formatted(reader, cluster.asAdmin("n1")));
+
+      assertThat(result.out().lines()).as(result.err()).containsExactly("OK", "1", "permission denied",
+          "authentication failed, invalid user ID or password", "OK", "access-token", "Snapshot saved at a.db",
+          "401", "200", "403", "403", "200");
+      Await.until("the snapshot is audited", () -> Files.readString(cluster.nodes().folder().resolve("logs/n1.log"))
+          .contains("\"token\":\"local\",\"request\":\"/etcdserverpb.Maintenance/Snapshot\",\"status\":200"));
     }
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.scenarios.etcd;
 
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.cluster.LocalTokens;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,6 +37,11 @@ public record EtcdCluster(LocalCluster nodes, int firstPort) implements AutoClos
   /** Names all nodes, running or not. */
   public String urls() {
     return nodes.ids().stream().map(this::url).collect(Collectors.joining(","));
+  }
+
+  /** The option with which etcdctl uses this node's local token. */
+  String asAdmin(String id) {
+    return "--user local:" + LocalTokens.in(nodes.folder().resolve(id)).orElseThrow();
   }
 
   /** Runs a command of Flotilla on this cluster. */

@@ -275,7 +275,7 @@ class EtcdLimitsTest {
     String watch = "{'create_request':{'key':'%s','range_end':'%s'}}".formatted(base64("chunk/"), base64("chunk0"));
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), cluster.port("n1"))) {
       socket.setSoTimeout((int) Await.LIMIT.toMillis());
-      socket.getOutputStream().write("POST /v3/watch HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s"
+      socket.getOutputStream().write("POST /v3/watch HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"
           .formatted(watch.length(), watch.replace('\'', '"')).getBytes(UTF_8));
       BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
       assertThat(in.lines().takeWhile(line -> !line.isEmpty()).toList()).contains("Transfer-Encoding: chunked");
@@ -335,7 +335,7 @@ class EtcdLimitsTest {
   @Test
   void damagedBytesChangeNothing() throws IOException {
     String body = "{%s,'count_only':true}".formatted(ALL).replace('\'', '"');
-    byte[] http1 = "POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s"
+    byte[] http1 = "POST /v3/kv/range HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"
         .formatted(body.length(), body).getBytes(UTF_8);
     long before = revision();
     assertThat(exchange(http1)).contains("200 OK");

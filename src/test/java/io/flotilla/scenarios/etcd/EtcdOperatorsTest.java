@@ -65,7 +65,8 @@ class EtcdOperatorsTest {
       if (get(etcd.url(), "/livez").startsWith("200")) { // etcd has these from 3.5.11 and 3.4.29 on.
         expectProbesOfTheLastNode(etcd.url());
       }
-      Cli.Result saved = EtcdPrograms.script(folder, cluster.url("n1"), "etcdctl snapshot save last.db && etcdctl snapshot status -w json last.db");
+      Cli.Result saved = EtcdPrograms.script(folder, cluster.url("n1"),
+          "etcdctl %s snapshot save last.db && etcdctl snapshot status -w json last.db".formatted(cluster.asAdmin("n1")));
       assertThat(saved.out()).as(saved.err()).contains("\"revision\":4");
     }
   }

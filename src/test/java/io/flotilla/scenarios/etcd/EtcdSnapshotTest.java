@@ -54,7 +54,7 @@ class EtcdSnapshotTest {
       saveWhileAClientWrites(cluster, flotilla);
       expectEtcdToStartFrom("busy.db", flotilla);
       flotilla.call(Method.DELETE_RANGE, "{'key':'%s'}".formatted(base64("k7")));
-      etcdctl(cluster.urls(), "snapshot save quiet.db");
+      etcdctl(cluster.urls(), cluster.asAdmin("n1") + " snapshot save quiet.db");
       expectEtcdToKnowTheLastDeletion("quiet.db");
     }
   }
@@ -133,7 +133,7 @@ class EtcdSnapshotTest {
       }
     }, Thread::startVirtualThread);
     try {
-      etcdctl(cluster.urls(), "snapshot save busy.db");
+      etcdctl(cluster.urls(), cluster.asAdmin("n1") + " snapshot save busy.db");
     } finally {
       isDone.set(true);
       writer.join();

@@ -40,7 +40,7 @@ class KubernetesTest {
       List<String> pods = awaitPods(2);
       kubernetes.stop();
 
-      save(etcd.url(), "etcd.db");
+      save(etcd.url(), "etcd.db", "");
       Cli.Result imported = cluster.flotilla("etcd import etcd.db");
       assertThat(imported.status()).as("%s", imported).isZero();
       kubernetes.start(cluster.urls());
@@ -60,7 +60,7 @@ class KubernetesTest {
   private void returnToEtcd(EtcdCluster cluster, List<String> names) throws Exception {
     List<String> pods = awaitPods(3);
     kubernetes.stop();
-    try (RealEtcd back = RealEtcd.restore(save(cluster.url("n1"), "flotilla.db"), folder.resolve("back"))) {
+    try (RealEtcd back = RealEtcd.restore(save(cluster.url("n1"), "flotilla.db", cluster.asAdmin("n1")), folder.resolve("back"))) {
       cluster.nodes().kill(cluster.nodes().ids());
       kubernetes.start(back.url());
       assertThat(awaitPods(3)).isEqualTo(pods);
@@ -70,8 +70,8 @@ class KubernetesTest {
     }
   }
 
-  private Path save(String url, String name) throws Exception {
-    Cli.Result saved = EtcdPrograms.script(folder, url, "etcdctl snapshot save " + name);
+  private Path save(String url, String name, String login) throws Exception {
+    Cli.Result saved = EtcdPrograms.script(folder, url, "etcdctl %s snapshot save %s".formatted(login, name));
     assertThat(saved.status()).as(saved.err()).isZero();
     return folder.resolve(name);
   }

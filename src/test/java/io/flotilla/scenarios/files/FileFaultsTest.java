@@ -218,7 +218,7 @@ class FileFaultsTest {
   }
 
   private static Cli.Result check() throws IOException, InterruptedException {
-    return Cli.run(folder, "files", "check", "--endpoint=" + nodes.url("n1"));
+    return Cli.run(folder, "files", "check", "--endpoint=" + nodes.url("n1"), "--data=" + nodes.folder());
   }
 
   private static JsonNode status() throws IOException {

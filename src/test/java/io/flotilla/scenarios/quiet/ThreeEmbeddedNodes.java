@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.embedded.FlotillaNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.cluster.LocalTokens;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -97,7 +98,7 @@ final class ThreeEmbeddedNodes {
   }
 
   private CompletableFuture<HttpResponse<String>> send(FlotillaNode node, String method, String path, String json) {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(node.httpUrl().orElseThrow() + path))
+    HttpRequest request = LocalTokens.request(URI.create(node.httpUrl().orElseThrow() + path), Path.of(node.id()))
         .header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))).build();
     return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());

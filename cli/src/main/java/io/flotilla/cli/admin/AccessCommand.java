@@ -54,7 +54,7 @@ public final class AccessCommand {
     access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
         .map(AccessCommand::describe).collect(Collectors.joining(", "))));
     cluster.print(access, table.text()
-        + (access.path("accessControl").asBoolean() ? "" : "\nThis node does not authenticate users: flotilla.access is not on."));
+        + (access.path("accessControl").asBoolean() ? "" : "\nThis node also serves callers without a token: flotilla.access is not on."));
   }
 
   @Command(name = "add", description = "Adds a user, or replaces its permissions.")

@@ -3,6 +3,7 @@ package io.flotilla.cli.common;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.node.LocalToken;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Pause;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -114,7 +116,8 @@ public final class Endpoints {
     /** The detail of a problem document, or else the status. */
     public String problem() {
       if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-        return "the node needs a valid credential: set %s, or use --token-file, --cert or the node's --data".formatted(Tokens.VARIABLE);
+        return ("the node needs a valid credential: set %s, or use --token-file, --cert or the node's --data. "
+            + "An administrator's token is in the file %s in the node's data folder").formatted(Tokens.VARIABLE, LocalToken.FILE);
       }
       return Problem.text(body).orElse("status " + status);
     }
@@ -212,6 +215,11 @@ public final class Endpoints {
     return nodes.stream().map(node -> new Endpoints(List.of(node), timeout, trusted, tokens)).toList();
   }
 
+  /** The node that has answered last. */
+  public URI answeringNode() {
+    return nodes.get(first);
+  }
+
   URI firstNode() {
     return nodes.getFirst();
   }
@@ -281,7 +289,7 @@ public final class Endpoints {
       int index = (begin + attempt) % nodes.size();
       NodeAddresses host = addresses.get(index);
       for (Optional<InetAddress> address : host.inOrder()) {
-        Optional<Answer> answer = attempts.tryAt(nodes.get(index), host.open(address, request.path()));
+        Optional<Answer> answer = attempts.tryAt(nodes.get(index), host.serverAt(address), host.open(address, request.path()));
         if (answer.isPresent()) {
           first = index;
           host.onAnswered(address);
@@ -309,13 +317,18 @@ public final class Endpoints {
     }
 
     /** Empty after a failure that is worth another attempt. */
-    Optional<Answer> tryAt(URI node, HttpURLConnection connection) throws IOException {
-      prepare(connection, tokens.tokenFor(node), request);
+    Optional<Answer> tryAt(URI node, Optional<InetSocketAddress> server, HttpURLConnection connection) throws IOException {
+      Optional<String> token = tokens.tokenFor(server);
+      prepare(connection, token, request);
       if (!maybeConnect(node, connection)) {
         return Optional.empty();
       }
       try {
-        return onAnswer(afterRedirects(node, exchange(connection, request, reader)));
+        Answer answer = afterRedirects(node, exchange(connection, request, reader));
+        if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED && token.isEmpty() && hasTokenForAnother(node)) {
+          return Optional.empty();
+        }
+        return onAnswer(answer);
       } catch (IOException e) {
         lost = Optional.of(new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e));
         if (request.isChange()) {
@@ -326,6 +339,16 @@ public final class Endpoints {
         }
         return Optional.empty();
       }
+    }
+
+    /** With {@code --data} of one node, the command has a token for only one of its endpoints. */
+    private boolean hasTokenForAnother(URI node) throws IOException {
+      for (int index = 0; index < nodes.size(); index++) {
+        if (!nodes.get(index).equals(node) && tokens.tokenFor(addresses.get(index).serverAt(Optional.empty())).isPresent()) {
+          return true;
+        }
+      }
+      return false;
     }
 
     /** The token is dropped at the first redirect to another server. */
@@ -340,8 +363,9 @@ public final class Endpoints {
         }
         url = target.get();
         sendsToken &= Redirects.isSameServer(node, url);
-        HttpURLConnection connection = new NodeAddresses(url, trusted).open(Optional.empty(), request.path());
-        prepare(connection, sendsToken ? tokens.tokenFor(node) : Optional.empty(), request);
+        NodeAddresses host = new NodeAddresses(url, trusted);
+        HttpURLConnection connection = host.open(Optional.empty(), request.path());
+        prepare(connection, sendsToken ? tokens.tokenFor(host.serverAt(Optional.empty())) : Optional.empty(), request);
         answer = exchange(connection, request, reader);
       }
       return answer;

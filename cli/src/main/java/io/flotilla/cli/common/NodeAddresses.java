@@ -39,7 +39,7 @@ final class NodeAddresses {
   List<Optional<InetAddress>> inOrder() {
     List<Optional<InetAddress>> all = new ArrayList<>(List.of(Optional.empty()));
     try {
-      if (ProxySelector.getDefault().select(node).getFirst().type() == Proxy.Type.DIRECT) {
+      if (isDirect()) {
         Arrays.stream(InetAddress.getAllByName(node.getHost())).skip(1).map(Optional::of).forEach(all::add);
       }
     } catch (UnknownHostException _) {
@@ -47,6 +47,21 @@ final class NodeAddresses {
     }
     Collections.rotate(all, -Math.max(0, all.indexOf(lastGood)));
     return all;
+  }
+
+  /** Where a connection to this address ends. Empty if a proxy chooses that, or if the host is unknown. */
+  Optional<InetSocketAddress> serverAt(Optional<InetAddress> address) {
+    if (!isDirect()) {
+      return Optional.empty();
+    }
+    int port = Redirects.portOf(node);
+    InetSocketAddress server = address.map(chosen -> new InetSocketAddress(chosen, port))
+        .orElseGet(() -> new InetSocketAddress(node.getHost(), port));
+    return server.isUnresolved() ? Optional.empty() : Optional.of(server);
+  }
+
+  private boolean isDirect() {
+    return ProxySelector.getDefault().select(node).getFirst().type() == Proxy.Type.DIRECT;
   }
 
   void onAnswered(Optional<InetAddress> address) {

@@ -50,7 +50,7 @@ final class Redirects {
         && Objects.equals(from.getRawQuery(), to.getRawQuery());
   }
 
-  private static int portOf(URI url) {
+  static int portOf(URI url) {
     int standard = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
     return url.getPort() < 0 ? standard : url.getPort();
   }

@@ -3,10 +3,9 @@ package io.flotilla.cli.common;
 import io.flotilla.node.LocalToken;
 import io.flotilla.text.TextFile;
 import java.io.IOException;
-import java.net.URI;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -16,13 +15,16 @@ record Tokens(Optional<Path> file, boolean usesVariable, Optional<Path> data) {
   /** White space and invisible characters, as copying from a page or a message adds them. */
   private static final Pattern AROUND = Pattern.compile("^[\\p{Z}\\p{C}]+|[\\p{Z}\\p{C}]+$");
 
-  /** Reads the file each time, because a node writes a new one when it starts. */
-  Optional<String> tokenFor(URI node) throws IOException {
+  /**
+   * Reads the file each time, because a node writes a new one when it starts.
+   *
+   * @param server where the request goes; empty if only a proxy knows that
+   */
+  Optional<String> tokenFor(Optional<InetSocketAddress> server) throws IOException {
     Optional<String> token = file.isPresent() ? Optional.of(TextFile.read(file.get()))
         : Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> usesVariable && !text.isBlank());
-    if (token.isEmpty() && data.isPresent()) {
-      Path local = folderOf(node, data.get()).resolve(LocalToken.FILE);
-      token = Files.isReadable(local) ? Optional.of(TextFile.read(local)) : Optional.empty();
+    if (token.isEmpty() && data.isPresent() && server.isPresent()) {
+      token = localTokenOf(server.get(), data.get());
     }
     token = token.map(text -> AROUND.matcher(text).replaceAll(""));
     if (token.isPresent() && !token.get().matches("\\w*")) {
@@ -31,10 +33,12 @@ record Tokens(Optional<Path> file, boolean usesVariable, Optional<Path> data) {
     return token.filter(text -> !text.isEmpty());
   }
 
-  /** {@code data} is the folder of a local cluster, or of one node. */
-  private static Path folderOf(URI node, Path data) throws IOException {
-    boolean isLocal = List.of(NodeConfig.HOST, "localhost").contains(node.getHost());
-    return ClusterPlan.read(data).stream().flatMap(plan -> plan.nodes().stream()).filter(planned -> isLocal && planned.httpPort() == node.getPort())
+  /** {@code data} is the folder of a local cluster, or of one node. Empty unless the server is one of its nodes. */
+  private static Optional<String> localTokenOf(InetSocketAddress server, Path data) throws IOException {
+    Path folder = ClusterPlan.read(data).stream().flatMap(plan -> plan.nodes().stream())
+        .filter(planned -> planned.httpPort() == server.getPort())
         .findFirst().map(planned -> data.resolve(planned.id())).orElse(data);
+    Path file = folder.resolve(LocalToken.FILE);
+    return Files.isReadable(file) && LocalToken.belongsTo(folder, server) ? Optional.of(TextFile.read(file)) : Optional.empty();
   }
 }

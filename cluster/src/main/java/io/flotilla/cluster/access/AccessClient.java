@@ -33,6 +33,10 @@ public final class AccessClient {
     return copy;
   }
 
+  synchronized void dropCopy() {
+    copy = Optional.empty();
+  }
+
   /** Keeps the copy up to date until the actor system stops. */
   public void follow(ClientTime time) {
     follow(time, () -> { });

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.access;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
@@ -7,6 +8,7 @@ import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Access control on a node: the section of {@code meta} with the names and tokens, and the node's copy of it. */
@@ -16,14 +18,33 @@ public final class AccessService implements Service {
   private final AccessClient client;
   private final boolean isOn;
   private final BackupPart s3Keys;
+  private final ClientTime time;
+  private volatile boolean isFollowing;
 
-  /** {@code isOn} says whether this node checks requests. If not, it keeps no copy, but operators can still change the names. */
+  /** {@code isOn} says whether each request needs a user. If not, the node keeps no copy until a client sends a user's token. */
   public AccessService(NodeContext node, boolean isOn) {
     this.client = new AccessClient(node.groups());
     this.isOn = isOn;
     this.s3Keys = new S3KeyPart(node.groups());
+    this.time = node.time();
     if (isOn) {
-      client.follow(node.time());
+      follow();
+    }
+  }
+
+  /** The copy by which the ports judge credentials. From the first call on, the node keeps it up to date. */
+  public Optional<AccessList> followedCopy() {
+    if (!isFollowing) {
+      follow();
+    }
+    return client.copy();
+  }
+
+  private synchronized void follow() {
+    if (!isFollowing) {
+      client.dropCopy(); // An earlier read may have left a list with tokens that are revoked by now.
+      client.follow(time);
+      isFollowing = true;
     }
   }
 

@@ -13,14 +13,16 @@ import java.util.Optional;
 public record Permissions(List<String> read, List<String> write, boolean operate, boolean jobs, boolean admin) {
   public static final Permissions NONE = new Permissions(List.of(), List.of(), false, false, false);
   public static final Permissions ALL = new Permissions(List.of(), List.of(), false, false, true);
+  /** For a caller without a credential. It can neither run code, nor bypass a znode's ACL or the signature of S3. */
+  public static final Permissions ORDINARY = new Permissions(List.of(), List.of("", "etcd://"), true, true, false);
 
   /** Whether the name may write this key, and thus all keys that begin with it. */
   public boolean mayWrite(String key) {
-    return admin || write.stream().anyMatch(key::startsWith);
+    return admin || beginsWithOne(write, key);
   }
 
   public boolean mayRead(String key) {
-    return mayWrite(key) || read.stream().anyMatch(key::startsWith);
+    return mayWrite(key) || beginsWithOne(read, key);
   }
 
   /** The range must lie within one prefix. Results are not filtered, because a partial list would look complete. */
@@ -33,7 +35,17 @@ public record Permissions(List<String> read, List<String> write, boolean operate
     return admin || isWithinOne(write, range);
   }
 
+  private static boolean beginsWithOne(List<String> prefixes, String key) {
+    for (String prefix : prefixes) {
+      if (key.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean isWithinOne(List<String> prefixes, KeyRange range) {
-    return prefixes.stream().anyMatch(prefix -> KeyRange.prefix(prefix).intersect(range).equals(Optional.of(range)));
+    return prefixes.contains("")
+        || prefixes.stream().anyMatch(prefix -> KeyRange.prefix(prefix).intersect(range).equals(Optional.of(range)));
   }
 }

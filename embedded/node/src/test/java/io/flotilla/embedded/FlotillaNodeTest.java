@@ -95,8 +95,8 @@ class FlotillaNodeTest {
       assertThat(node.deleteGroup("counter")).isTrue();
       assertThat(node.deleteGroup("counter")).isFalse();
       assertThat(Nodes.send(node, "DELETE", "/v1/groups/files_1").body()).contains("409", "deleteData=true");
-      assertThat(Nodes.send(node, "DELETE", "/v1/groups/g1?deleteData=true").statusCode()).isEqualTo(400);
-      assertThat(Nodes.send(node, "DELETE", "/v1/groups/files_1?deleteData=true").statusCode()).isEqualTo(200);
+      assertThat(Nodes.sendAsAdmin(node, folder(), "DELETE", "/v1/groups/g1?deleteData=true", "").statusCode()).isEqualTo(400);
+      assertThat(Nodes.sendAsAdmin(node, folder(), "DELETE", "/v1/groups/files_1?deleteData=true", "").statusCode()).isEqualTo(200);
       Nodes.await(() -> Files.exists(chunk), false);
     }
 
@@ -108,7 +108,7 @@ class FlotillaNodeTest {
   @Test
   void theLogLevelsBelongToTheApplication() throws Exception {
     try (FlotillaNode node = Nodes.withCounter(config("http { enabled = on, port = %d }".formatted(Nodes.freePort())))) {
-      assertThat(Nodes.send(node, "PUT", "/v1/log-levels/all").body()).contains("409", "embedded in an application");
+      assertThat(Nodes.sendAsAdmin(node, folder(), "PUT", "/v1/log-levels/all", "").body()).contains("409", "embedded in an application");
     }
   }
 
@@ -187,12 +187,12 @@ class FlotillaNodeTest {
   @Test
   void withHttpABackupSaysThatItLacksTheMachines() throws Exception {
     try (FlotillaNode node = Nodes.withCounter(config("http { enabled = on, port = %d }".formatted(Nodes.freePort())))) {
-      assertThat(Nodes.send(node, "GET", "/v1/backup")).satisfies(refusal -> {
+      assertThat(Nodes.sendAsAdmin(node, folder(), "GET", "/v1/backup", "")).satisfies(refusal -> {
         assertThat(refusal.statusCode()).isEqualTo(409);
         assertThat(refusal.body()).contains("counter_1", "--keys-only");
       });
-      assertThat(Nodes.send(node, "GET", "/v1/backup?keys-only=yes").statusCode()).isEqualTo(400);
-      Nodes.await(() -> Nodes.send(node, "GET", "/v1/backup?keys-only=true").statusCode(), 200);
+      assertThat(Nodes.sendAsAdmin(node, folder(), "GET", "/v1/backup?keys-only=yes", "").statusCode()).isEqualTo(400);
+      Nodes.await(() -> Nodes.sendAsAdmin(node, folder(), "GET", "/v1/backup?keys-only=true", "").statusCode(), 200);
       assertThat(Nodes.send(node, "GET", "/v1/jobs").statusCode()).as("MapReduce is off").isEqualTo(404);
     }
   }

@@ -96,7 +96,7 @@ class MachineUpgradeTest {
   }
 
   private void post(String path, String json) throws Exception {
-    Nodes.await(() -> Nodes.send(nodes.get("n1"), "POST", path, json).statusCode(), 200);
+    Nodes.await(() -> Nodes.sendAsAdmin(nodes.get("n1"), folder.resolve("n1"), "POST", path, json).statusCode(), 200);
   }
 
   /** Starts or restarts the node with this release of the application. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.node.ListeningPorts;
+import io.flotilla.node.LocalToken;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -50,8 +52,22 @@ final class Nodes {
   }
 
   static HttpResponse<String> send(FlotillaNode node, String method, String path, String json) throws Exception {
+    return send(requestTo(node, path), method, json);
+  }
+
+  /** With the local token in the node's data folder. */
+  static HttpResponse<String> sendAsAdmin(FlotillaNode node, Path data, String method, String path, String json) throws Exception {
+    String token = Files.readString(data.resolve(LocalToken.FILE)).strip();
+    return send(requestTo(node, path).header("Authorization", "Bearer " + token), method, json);
+  }
+
+  private static HttpRequest.Builder requestTo(FlotillaNode node, String path) {
+    return HttpRequest.newBuilder(URI.create(node.httpUrl().orElseThrow() + path));
+  }
+
+  private static HttpResponse<String> send(HttpRequest.Builder request, String method, String json) throws Exception {
     try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(HttpRequest.newBuilder(URI.create(node.httpUrl().orElseThrow() + path)).header("Content-Type", "application/json")
+      return http.send(request.header("Content-Type", "application/json")
           .method(method, HttpRequest.BodyPublishers.ofString(json)).build(), HttpResponse.BodyHandlers.ofString());
     }
   }

@@ -80,7 +80,7 @@ public final class AuditLog {
 
   private static boolean isAdministrative(Call call) {
     boolean isBackup = call.route().template().toString().equals("/v1/backup");
-    return !call.caller().name().isEmpty() && (!call.isRead() || isBackup) && switch (call.route().required()) {
+    return (!call.isRead() || isBackup) && switch (call.route().required()) {
       case NAME, OPERATE, JOBS, ADMIN -> true;
       case NOTHING, READ, WRITE -> false;
     };

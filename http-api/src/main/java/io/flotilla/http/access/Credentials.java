@@ -1,12 +1,10 @@
 package io.flotilla.http.access;
 
-import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
-import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.access.Secrets;
+import io.flotilla.cluster.access.Users;
 import io.flotilla.http.Caller;
 import io.flotilla.http.ClientConnection;
-import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Request;
 import io.flotilla.tls.CommonName;
@@ -19,36 +17,37 @@ import java.util.concurrent.TimeUnit;
 
 /** Finds the {@link Caller} of a request: by its token, or else by its cookie or its certificate. Thread-safe. */
 public final class Credentials {
-
-  /** No stored name has parentheses. */
-  private static final String LOCAL_NAME = "(local)";
   private static final String BEARER = "Bearer ";
   static final int MAX_FAILURES = 10;
   private static final long LOOK_AGAIN_MILLIS = 100;
 
-  private final HttpSettings settings;
-  private final AccessClient access;
-  private final String localHash;
+  private final Users users;
+  private final Optional<Caller> anonymous;
   private final Logins logins;
   private final MinuteCounts failures = new MinuteCounts();
 
-  public Credentials(HttpSettings settings, AccessClient access, String localToken, Logins logins) {
-    this.settings = settings;
-    this.access = access;
-    this.localHash = Secrets.hash(localToken);
+  public Credentials(Users users, Logins logins) {
+    this.users = users;
+    this.anonymous = users.anonymous().map(identity -> Caller.anonymous(identity.permissions()));
     this.logins = logins;
   }
 
-  /** Refuses the request if it has no valid credential. The refusal does not tell what is wrong with it. */
+  /**
+   * Refuses a wrong token, and with access control a request without a credential. The refusal does not tell what is wrong with a
+   * token. The cookie of a login that has ended counts as no credential.
+   */
   public Caller callerOf(Request request) {
-    if (!settings.controlsAccess()) {
-      return Caller.UNCHECKED;
-    }
     Optional<String> header = request.header("Authorization");
-    Optional<Caller> caller = header.isPresent()
-        ? header.flatMap(Credentials::hashOfToken).flatMap(this::ofToken)
-        : logins.callerOf(request).or(() -> request.tlsSession().flatMap(CommonName::of).flatMap(this::ofCertificate));
-    return caller.orElseThrow(() -> refusalOf(request, header.isPresent()).refused());
+    if (header.isPresent()) {
+      return hashOfToken(header.get()).flatMap(hash -> logins.useLink(hash).or(() -> ofToken(hash)))
+          .orElseThrow(() -> refusalOf(request, true).refused());
+    }
+    Optional<Caller> loggedIn = logins.callerOf(request);
+    if (anonymous.isPresent()) {
+      return loggedIn.orElse(anonymous.get());
+    }
+    return loggedIn.or(() -> request.tlsSession().flatMap(CommonName::of).flatMap(this::ofCertificate))
+        .orElseThrow(() -> refusalOf(request, false).refused());
   }
 
   private static Optional<String> hashOfToken(String header) {
@@ -56,12 +55,14 @@ public final class Credentials {
     return isBearer ? Optional.of(Secrets.hash(header.substring(BEARER.length()).strip())) : Optional.empty();
   }
 
-  /** True after a start, until the node has read the users. The local token needs none. */
+  /** True until the node has read the users, unless the request's credential needs none. */
   public boolean needsMissingUsers(Request request) {
-    if (!settings.controlsAccess() || access.copy().isPresent()) {
-      return false;
+    Optional<String> header = request.header("Authorization");
+    if (header.isEmpty()) {
+      return users.lacksListFor(Optional.empty());
     }
-    return !request.header("Authorization").flatMap(Credentials::hashOfToken).equals(Optional.of(localHash));
+    String hash = hashOfToken(header.get()).orElse("");
+    return !logins.hasLink(hash) && users.lacksListFor(Optional.of(hash));
   }
 
   /** Completes on the connection's thread once the node has the users, the time is up, or the client has left. */
@@ -72,7 +73,7 @@ public final class Credentials {
   }
 
   private void lookForUsers(ClientConnection connection, long deadlineNanos, CompletableFuture<Void> ended) {
-    if (access.copy().isPresent() || System.nanoTime() - deadlineNanos >= 0 || !connection.awaitsResponse()) {
+    if (!users.lacksList() || System.nanoTime() - deadlineNanos >= 0 || !connection.awaitsResponse()) {
       ended.complete(null);
     } else {
       CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, connection.thread())
@@ -81,27 +82,24 @@ public final class Credentials {
   }
 
   private Problem refusalOf(Request request, boolean hasToken) {
-    if (access.copy().isEmpty()) {
+    if (users.lacksList()) {
       return Problem.unavailable(AccessService.NO_NAMES, 1);
     }
     if (!hasToken) {
-      return Problem.of(Problem.Kind.UNAUTHORIZED, "the request must have a valid token (Authorization: Bearer) or client certificate")
+      return Problem.of(Problem.Kind.UNAUTHORIZED,
+          "the request must have a valid token (Authorization: Bearer) or client certificate. " + Caller.TOKEN_ADVICE)
           .dueTo(Refusal.Kind.CREDENTIALS, "flotilla.access");
     }
     return failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
-        : Problem.of(Problem.Kind.INVALID_TOKEN, "the request's token (Authorization: Bearer) is unknown, expired or revoked");
+        : Problem.of(Problem.Kind.INVALID_TOKEN,
+            "the request's token (Authorization: Bearer) is unknown, expired or revoked. " + Caller.TOKEN_ADVICE);
   }
 
   private Optional<Caller> ofToken(String hash) {
-    if (hash.equals(localHash)) {
-      return Optional.of(new Caller(LOCAL_NAME, "local", Permissions.ALL, () -> ofToken(hash)));
-    }
-    return access.copy().flatMap(list -> Optional.ofNullable(list.tokens().get(hash))
-        .filter(token -> token.isValidAt(System.currentTimeMillis()))
-        .map(token -> new Caller(token.name(), token.id(), list.names().get(token.name()), () -> ofToken(hash))));
+    return users.ofToken(hash).map(user -> new Caller(user.name(), user.tokenId(), user.permissions(), () -> ofToken(hash)));
   }
 
   private Optional<Caller> ofCertificate(String name) {
-    return access.copy().map(list -> list.names().get(name)).map(permissions -> new Caller(name, "", permissions, () -> ofCertificate(name)));
+    return users.ofCertificate(name).map(user -> new Caller(name, "", user.permissions(), () -> ofCertificate(name)));
   }
 }

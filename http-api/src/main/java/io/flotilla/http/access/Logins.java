@@ -21,20 +21,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** {@code /v1/session}: the console's logins. They are only in this node's memory, so they work without {@code meta}. Thread-safe. */
+/**
+ * {@code /v1/session}: the console's logins, and the one-time tokens of login links. They are only in this node's memory, so they work
+ * without {@code meta}. Thread-safe.
+ */
 public final class Logins {
   private static final Duration LIFETIME = Duration.ofHours(12);
+  private static final Duration LINK_LIFETIME = Duration.ofMinutes(2);
   private static final int MAX_PER_NAME = 100;
 
-  private record Login(Caller caller, long startedNanos) {}
+  private record Login(Caller caller, long endNanos) {
+    /** Empty after the end of the login, or of its token. */
+    Optional<Caller> latest() {
+      return System.nanoTime() - endNanos < 0 ? caller.latest().get() : Optional.empty();
+    }
+  }
 
-  private record SessionJson(boolean accessControl, String name, @JsonUnwrapped Permissions permissions) {}
+  private record SessionJson(boolean accessControl, boolean anonymous, String name, @JsonUnwrapped Permissions permissions) {}
+
+  private record LinkJson(String token, long ttlMillis) {}
 
   private final HttpSettings settings;
   /** It has the port, because browsers share cookies between ports. */
   private final String cookieStart;
   /** By the hash of the cookie, the oldest first. */
   private final Map<String, Login> logins = new LinkedHashMap<>();
+  /** By the hash of the one-time token, the oldest first. */
+  private final Map<String, Login> links = new LinkedHashMap<>();
+  /** Spares the requests with ordinary tokens the lock. */
+  private volatile boolean hasLinks;
 
   public Logins(HttpSettings settings) {
     this.settings = settings;
@@ -45,11 +60,32 @@ public final class Logins {
     return List.of(
         Route.get("/v1/session", RequiredPermission.NAME, this::show),
         Route.post("/v1/session", RequiredPermission.NAME, this::logIn),
-        Route.delete("/v1/session", RequiredPermission.NAME, this::logOut));
+        Route.delete("/v1/session", RequiredPermission.NAME, this::logOut),
+        Route.post("/v1/session/links", RequiredPermission.NAME, this::addLink));
   }
 
   Optional<Caller> callerOf(Request request) {
-    return hashOf(request).flatMap(this::find);
+    return request.header("Cookie").isEmpty() ? Optional.empty() : hashOf(request).flatMap(this::find);
+  }
+
+  boolean hasLink(String hash) {
+    if (!hasLinks) {
+      return false;
+    }
+    synchronized (this) {
+      return links.containsKey(hash);
+    }
+  }
+
+  /** The creator of the link whose token has this hash. The token is not valid again. */
+  Optional<Caller> useLink(String hash) {
+    return hasLinks ? removeLink(hash).flatMap(Login::latest) : Optional.empty();
+  }
+
+  private synchronized Optional<Login> removeLink(String hash) {
+    Optional<Login> link = Optional.ofNullable(links.remove(hash));
+    hasLinks = !links.isEmpty();
+    return link;
   }
 
   private Optional<String> hashOf(Request request) {
@@ -58,14 +94,15 @@ public final class Logins {
   }
 
   private synchronized Optional<Caller> find(String hash) {
-    return Optional.ofNullable(logins.get(hash)).filter(login -> System.nanoTime() - login.startedNanos < LIFETIME.toNanos())
-        .flatMap(login -> login.caller.latest().get()).map(now -> new Caller(now.name(), now.tokenId(), now.permissions(), () -> find(hash)));
+    return Optional.ofNullable(logins.get(hash)).flatMap(Login::latest)
+        .map(now -> new Caller(now.name(), now.tokenId(), now.permissions(), () -> find(hash)));
   }
 
   private CompletionStage<Response> show(Call call) {
     call.query();
+    Caller caller = call.caller();
     return CompletableFuture.completedFuture(
-        Answers.json(new SessionJson(settings.controlsAccess(), call.caller().name(), call.caller().permissions())));
+        Answers.json(new SessionJson(settings.controlsAccess(), caller.isAnonymous(), caller.name(), caller.permissions())));
   }
 
   private CompletionStage<Response> logIn(Call call) {
@@ -82,16 +119,30 @@ public final class Logins {
   }
 
   private synchronized String newLogin(Call call) {
+    String cookie = cookieStart + Secrets.create();
+    add(logins, cookie, call, LIFETIME);
+    return setCookie(cookie, LIFETIME);
+  }
+
+  private synchronized CompletionStage<Response> addLink(Call call) {
+    call.query();
+    String token = "flotilla_link_" + Secrets.create();
+    add(links, token, call, LINK_LIFETIME);
+    hasLinks = true;
+    return CompletableFuture.completedFuture(Answers.json(new LinkJson(token, LINK_LIFETIME.toMillis())).withStatus(201));
+  }
+
+  /** A cookie is not enough. Otherwise a login could prolong itself. */
+  private static void add(Map<String, Login> table, String secret, Call call, Duration lifetime) {
+    call.caller().checkHasToken("a login");
     if (call.request().header("Authorization").isEmpty()) {
       throw Problem.badRequest("header Authorization: missing; a login needs a token").refused();
     }
-    List<String> earlier = logins.keySet().stream().filter(hash -> logins.get(hash).caller.name().equals(call.caller().name())).toList();
+    List<String> earlier = table.keySet().stream().filter(hash -> table.get(hash).caller.name().equals(call.caller().name())).toList();
     if (earlier.size() >= MAX_PER_NAME) {
-      logins.remove(earlier.getFirst());
+      table.remove(earlier.getFirst());
     }
-    String cookie = cookieStart + Secrets.create();
-    logins.put(Secrets.hash(cookie), new Login(call.caller(), System.nanoTime()));
-    return setCookie(cookie, LIFETIME);
+    table.put(Secrets.hash(secret), new Login(call.caller(), System.nanoTime() + lifetime.toNanos()));
   }
 
   private String setCookie(String cookie, Duration lifetime) {

@@ -3,16 +3,16 @@ package io.flotilla.http.access;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Request;
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
+import io.flotilla.port.AllowedHosts;
+import io.flotilla.traffic.Refusal;
+import java.util.Optional;
 
 /** Refuses what other websites send through a user's browser. Otherwise any page could write to a developer's local cluster. */
 public final class Origins {
-  /** Without credentials and TLS, a website could point its own DNS name at the loopback address. */
-  private final boolean checksHost;
+  private final AllowedHosts hosts;
 
   public Origins(HttpSettings settings) {
-    checksHost = !settings.controlsAccess() && settings.tls().isEmpty() && HttpSettings.hasAddress(settings.host(), InetAddress::isLoopbackAddress);
+    hosts = settings.access().hosts().forPort(settings.tls().isPresent());
   }
 
   public void check(Request request) {
@@ -22,10 +22,9 @@ public final class Origins {
     if (!isOwn) {
       throw Problem.of(Problem.Kind.FORBIDDEN, "origin: a browser may use the API only from the node's own pages").refused();
     }
-    String host = request.host();
-    if (checksHost && !host.equals("localhost") && !host.startsWith("[") && !NetUtil.isValidIpV4Address(host)) {
-      throw Problem.of(Problem.Kind.FORBIDDEN,
-          "header Host: must be localhost or an IP address unless flotilla.access = on, not '%s'".formatted(host)).refused();
+    Optional<String> refusal = hosts.refusalOf(request.host());
+    if (refusal.isPresent()) {
+      throw Problem.of(Problem.Kind.FORBIDDEN, refusal.get()).dueTo(Refusal.Kind.PERMISSION, AllowedHosts.SETTING).refused();
     }
   }
 }

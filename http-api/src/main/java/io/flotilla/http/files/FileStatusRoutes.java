@@ -47,6 +47,7 @@ public final class FileStatusRoutes {
 
   private CompletionStage<Response> damaged(Call call) {
     call.query();
+    call.caller().checkHasToken("a list of objects");
     return calls.answer(call.reads(), SEARCH_LIMIT, admin -> {
       FileAdmin.Status status = admin.status();
       List<NameJson> names = admin.damagedObjects(status, MAX_DAMAGED_OBJECTS + 1).stream()

@@ -9,8 +9,9 @@ import io.flotilla.s3.S3Permissions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The permissions that a job needs beyond its route's. Each method answers 403 if one is missing. */
+/** The permissions that a job needs beyond its route's. Each {@code checkX} method refuses the request if one is missing. */
 final class JobAccess {
   /** The coordinator's node matches the inputs of a job. More of these could keep it busy for hours. */
   private static final int MAX_INPUTS = 100;
@@ -20,10 +21,27 @@ final class JobAccess {
   private JobAccess() {}
 
   /** A jar or a script can read all files of the node. */
-  static void checkCode(Caller caller, JobSpec job) {
+  private static void checkCode(Caller caller, JobSpec job) {
     if (job.runsUserCode()) {
       caller.check(job.jar().isPresent() ? "jar" : "mapper", RequiredPermission.ADMIN);
     }
+  }
+
+  /** A job's status names its files and objects, and can quote their records. */
+  static boolean maySee(Caller caller, JobSpec job) {
+    return caller.permissions().admin() || (!job.runsUserCode() && (!caller.isAnonymous() || usesOnlyKeys(job)));
+  }
+
+  static void checkVisible(Caller caller, JobSpec job) {
+    checkCode(caller, job);
+    if (!usesOnlyKeys(job)) {
+      caller.checkHasToken("a job on files or objects");
+    }
+  }
+
+  private static boolean usesOnlyKeys(JobSpec job) {
+    return Stream.concat(job.input().stream(), Stream.of(job.output()))
+        .allMatch(data -> data.startsWith(JobSpec.STORE) || TablePlace.of(data).isPresent());
   }
 
   static void checkJob(Caller caller, JobSpec job, List<Path> folders) {
@@ -52,6 +70,8 @@ final class JobAccess {
       caller.checkKey(place, data.substring(JobSpec.STORE.length()), writes);
     } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
       caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), RequiredPermission.ADMIN);
+    } else {
+      caller.checkHasToken("%s '%s' is a path of the node's file system".formatted(place, data));
     }
   }
 

@@ -59,8 +59,8 @@ public final class JobRoutes {
 
   private CompletionStage<Response> list(Call call) {
     call.query();
-    return jobs.list().thenApply(reply -> JobAnswers.of(reply instanceof JobClient.JobReply.Listed(var all) && !call.caller().permissions().admin()
-        ? new JobClient.JobReply.Listed(all.stream().filter(job -> !job.spec().runsUserCode()).toList()) : reply));
+    return jobs.list().thenApply(reply -> JobAnswers.of(reply instanceof JobClient.JobReply.Listed(var all)
+        ? new JobClient.JobReply.Listed(all.stream().filter(job -> JobAccess.maySee(call.caller(), job.spec())).toList()) : reply));
   }
 
   private CompletionStage<Response> status(Call call) {
@@ -83,11 +83,10 @@ public final class JobRoutes {
     return jobs.cancel(job.id());
   }
 
-  /** Only administrators see and cancel jobs with their own code. */
   private CompletionStage<JobClient.JobReply> find(Call call) {
     return jobs.status(jobId(call)).thenApply(reply -> {
       if (reply instanceof JobClient.JobReply.Found(var job)) {
-        JobAccess.checkCode(call.caller(), job.spec());
+        JobAccess.checkVisible(call.caller(), job.spec());
       }
       return reply;
     });

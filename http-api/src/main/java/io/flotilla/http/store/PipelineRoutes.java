@@ -58,6 +58,7 @@ final class PipelineRoutes {
   }
 
   private static boolean isForbidden(PipelineParser.Line line) {
-    return line instanceof PipelineParser.Refused(var problem, _) && problem.kind() == Problem.Kind.FORBIDDEN;
+    return line instanceof PipelineParser.Refused(var problem, _)
+        && (problem.kind() == Problem.Kind.FORBIDDEN || problem.kind() == Problem.Kind.UNAUTHORIZED);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Caller;
@@ -84,7 +85,7 @@ class CheckableScanTest {
 
   private static Check checkOf(JsonNode page) {
     String batch = "{\"if\":[" + page.get("check") + "],\"then\":[]}";
-    return BatchParser.parse(batch.getBytes(UTF_8), 1, Caller.UNCHECKED).checks().getFirst();
+    return BatchParser.parse(batch.getBytes(UTF_8), 1, Caller.anonymous(Permissions.ALL)).checks().getFirst();
   }
 
   private static Check check(String start, String end, int count) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.access.Permissions;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Json;
 import io.flotilla.http.store.PipelineParser.Accepted;
@@ -119,6 +120,6 @@ class PipelineParserTest {
   }
 
   private static List<Line> parse(byte[] body) {
-    return PipelineParser.parse(body, 1000, Caller.UNCHECKED);
+    return PipelineParser.parse(body, 1000, Caller.anonymous(Permissions.ALL));
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Refusal;
+import io.flotilla.port.AllowedHosts;
 import io.flotilla.s3.transport.Exchange;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
@@ -20,13 +21,15 @@ final class HostNames {
   private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]*|\\[.*");
 
   private final String domain;
+  private final AllowedHosts allowed;
   private final ObjectStore store;
   /** When each name was last found to be no bucket. Otherwise each request would cost another query. */
   private final Map<String, Long> noBuckets = new ConcurrentHashMap<>();
 
   /** {@code domain} is in lower case, or empty. */
-  HostNames(String domain, ObjectStore store) {
+  HostNames(String domain, AllowedHosts allowed, ObjectStore store) {
     this.domain = domain;
+    this.allowed = allowed;
     this.store = store;
   }
 
@@ -35,6 +38,13 @@ final class HostNames {
     return host.endsWith("." + domain)
         ? S3Target.parseIn(host.substring(0, host.length() - domain.length() - 1), exchange.target())
         : S3Target.parse(exchange.target());
+  }
+
+  /** For a request without a signature. A signature covers the host, and no website can make one. */
+  void refuseUnlessAllowed(Exchange exchange) {
+    allowed.refusalOf(hostOf(exchange)).ifPresent(refusal -> {
+      throw S3Error.ACCESS_DENIED.because(refusal).decidedBy(AllowedHosts.SETTING);
+    });
   }
 
   /**

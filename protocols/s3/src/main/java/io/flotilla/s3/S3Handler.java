@@ -44,13 +44,13 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
   private final RequestListener requests;
 
-  S3Handler(ObjectStore store, String domain, OpaqueIds ids, S3Keys keys, S3Health health, S3Events events,
+  S3Handler(ObjectStore store, HostNames hosts, OpaqueIds ids, S3Keys keys, S3Health health, S3Events events,
       RequestListener requests) {
     this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
         S3Budgets.USUAL_WAIT, System::nanoTime);
     this.store = store;
     this.calls = new Calls(store, ids);
-    this.hosts = new HostNames(domain, store);
+    this.hosts = hosts;
     this.crossOrigin = new CrossOrigin(store);
     this.forms = new FormCall(store);
     this.probes = new HealthProbes(store, health);
@@ -201,6 +201,7 @@ final class S3Handler implements BlockingServer.Handler {
     }
 
     private S3Request anonymous(S3Target target, S3Headers headers) {
+      hosts.refuseUnlessAllowed(exchange);
       RequestAccess access = new RequestAccess("", new S3Permissions(Permissions.NONE), target, this::audit);
       S3Body body = new S3Body(exchange, headers, Authorization.UNSIGNED_PAYLOAD, Optional.empty(), memory);
       return new S3Request(exchange.origin(), target, headers, access, body, memory, refusals);

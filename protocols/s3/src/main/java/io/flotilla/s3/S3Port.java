@@ -3,6 +3,7 @@ package io.flotilla.s3;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.AllowedHosts;
 import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.s3.transport.BlockingServer;
 import io.flotilla.tls.TlsFiles;
@@ -24,15 +25,16 @@ public final class S3Port implements Service {
   private final BlockingServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Health health, S3Events events,
+  public S3Port(S3Settings settings, AllowedHosts hosts, ObjectStore store, S3Keys keys, S3Health health, S3Events events,
       RequestListener requests, BooleanSupplier admitsClients, IntSupplier folderLevel) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS,
         open -> settings.connections().holdUpTo(open) + SPARE_CONNECTIONS, System::nanoTime);
     ConnectionPlaces places = new ConnectionPlaces(S3Settings.MAX_CONNECTIONS, settings.connections());
+    HostNames names = new HostNames(settings.domain(), hosts.forPort(settings.tls().isPresent()), store);
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
           places, settings.withLargeBuffers(), settings.silenceTimeout(),
-          new S3Handler(store, settings.domain(), new OpaqueIds(folderLevel), keys, health, events, requests), admitsClients);
+          new S3Handler(store, names, new OpaqueIds(folderLevel), keys, health, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

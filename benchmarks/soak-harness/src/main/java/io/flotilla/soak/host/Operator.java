@@ -106,7 +106,9 @@ public final class Operator {
 
   private String withLocalToken(String... words) throws InterruptedException, TimeoutException {
     Host host = cluster.permanent().getFirst();
-    return repeat(String.join(" ", words), deadline -> connect(deadline, words, "--endpoint", host.url(), "--data", host.node().data().toString()));
+    // The operator is outside the node's network namespace, so --data would not send the token of an older release.
+    String file = host.node().data().resolve("access-token").toString();
+    return repeat(String.join(" ", words), deadline -> connect(deadline, words, "--endpoint", host.url(), "--token-file", file));
   }
 
   private String ask(long deadlineNanos, String... words) throws IOException, InterruptedException {

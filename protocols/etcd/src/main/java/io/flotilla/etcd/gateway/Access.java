@@ -2,29 +2,30 @@ package io.flotilla.etcd.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.access.Secrets;
+import io.flotilla.cluster.access.Users;
+import io.flotilla.cluster.access.Users.Identity;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.etcd.wire.Method;
 import io.flotilla.traffic.Refusal;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds out who makes a call, and what that name may do with etcd's keys. Thread-safe. */
 public final class Access {
   /** A permission applies to etcd's keys if its prefix begins with this. */
   public static final String SCHEME = "etcd://";
-  /** For a node without access control. */
-  public static final Access OFF = new Access(Optional.empty());
 
+  private static final String TOKEN_START = "flotilla_";
+  private static final EtcdError NEEDS_TOKEN = EtcdError.refusal(Code.PERMISSION_DENIED, Refusal.Kind.PERMISSION,
+      "needs an administrator's token; log in as the user local, with the file access-token in the node's data folder as the password");
   private static final EtcdError TOO_MANY_FAILURES = EtcdError.refusal(Code.RESOURCE_EXHAUSTED, Refusal.Kind.CREDENTIALS,
       "too many wrong tokens from this address; try again in a minute");
   private static final EtcdError NO_NAMES = EtcdError.ofFlotilla(Code.UNAVAILABLE, AccessService.NO_NAMES);
@@ -58,6 +59,10 @@ public final class Access {
       EtcdError.PERMISSION_DENIED.unless(!writable.isEmpty());
     }
 
+    boolean mayReadAll() {
+      return isWithinOne(readable, KeySpan.ALL);
+    }
+
     boolean mayWriteAll() {
       return isWithinOne(writable, KeySpan.ALL);
     }
@@ -72,71 +77,73 @@ public final class Access {
     }
   }
 
-  private record Control(Supplier<Optional<AccessList>> names, InstantSource wallClock, Audit audit) {}
+  private final Users users;
+  private final Audit audit;
+  /** Those of a caller without a credential. Empty with access control. */
+  private final Optional<Rights> anonymousRights;
 
-  private final Optional<Control> control;
-
-  private Access(Optional<Control> control) {
-    this.control = control;
+  public Access(Users users, Audit audit) {
+    this.users = users;
+    this.audit = audit;
+    anonymousRights = users.anonymous().map(anonymous -> Rights.of(anonymous.permissions()));
   }
 
-  /** {@code names} returns the node's copy of the access list. */
-  public static Access on(Supplier<Optional<AccessList>> names, InstantSource wallClock, Audit audit) {
-    return new Access(Optional.of(new Control(names, wallClock, audit)));
-  }
-
+  /** Whether each call needs a credential. */
   boolean isOn() {
-    return control.isPresent();
+    return anonymousRights.isEmpty();
   }
 
-  /** True after a start, until the node has read the access list. */
-  boolean lacksUsers() {
-    return isOn() && control.get().names().get().isEmpty();
+  /** True until the node has read the access list, unless the call's credential needs none. */
+  boolean lacksUsersFor(Call call) {
+    return call.method == Method.AUTHENTICATE ? users.lacksList() : users.lacksListFor(call.metadata.token().map(Secrets::hash));
   }
 
-  /** Refuses a call without a valid token or certificate. */
+  /** Refuses a wrong token, and with access control a call without a valid token or certificate. */
   Rights rightsOf(Metadata metadata) {
-    if (!isOn()) {
-      return Rights.ALL;
-    }
-    AccessList list = list();
-    return Rights.of(list.names().get(nameOf(metadata, list)));
+    return metadata.token().isEmpty() && !isOn() ? anonymousRights.orElseThrow() : Rights.of(identityOf(metadata).permissions());
   }
 
-  /** Only with access control. Refuses a call without a valid token or certificate. */
+  /** Refuses the same calls. Without access control, the name is empty unless the caller has sent a user's token. */
   String nameOf(Metadata metadata) {
-    return nameOf(metadata, list());
+    return identityOf(metadata).name();
   }
 
-  private String nameOf(Metadata metadata, AccessList list) {
-    String name = metadata.token().isPresent()
-        ? nameOf(metadata.token().get(), list).orElseThrow(EtcdError.INVALID_TOKEN::exception)
-        : metadata.certificateName().orElseThrow(EtcdError.USER_EMPTY::exception);
-    if (!list.names().containsKey(name)) {
-      String reason = "the certificate's common name '%s' is not a user".formatted(name);
-      throw EtcdError.PERMISSION_DENIED.dueTo(Refusal.Kind.CREDENTIALS, reason, "").exception();
+  private Identity identityOf(Metadata metadata) {
+    if (metadata.token().isPresent()) {
+      return ofToken(metadata.token().get()).orElseThrow(EtcdError.INVALID_TOKEN::exception);
     }
-    return name;
+    if (!isOn()) {
+      return users.anonymous().orElseThrow();
+    }
+    NO_NAMES.unless(!users.lacksList());
+    String name = metadata.certificateName().orElseThrow(EtcdError.USER_EMPTY::exception);
+    return users.ofCertificate(name).orElseThrow(() -> EtcdError.PERMISSION_DENIED
+        .dueTo(Refusal.Kind.CREDENTIALS, "the certificate's common name '%s' is not a user".formatted(name), "").exception());
+  }
+
+  private Optional<Identity> ofToken(String token) {
+    Optional<Identity> identity = users.ofToken(Secrets.hash(token));
+    NO_NAMES.unless(identity.isPresent() || !users.lacksList());
+    return identity;
   }
 
   /**
    * The password is one of the name's tokens. It also serves as the token of the later calls, so every node accepts
-   * those.
+   * those. Without access control, a password that is no token gets the answer of an etcd without authentication.
    */
   String authenticate(String name, String password) {
-    EtcdError.AUTHENTICATION_OFF.unless(isOn());
-    EtcdError.AUTHENTICATION_FAILED.unless(nameOf(password, list()).equals(Optional.of(name)));
+    EtcdError.AUTHENTICATION_OFF.unless(isOn() || password.startsWith(TOKEN_START));
+    Optional<String> owner = ofToken(password).map(user -> user.tokenId().equals(Users.LOCAL) ? Users.LOCAL : user.name());
+    EtcdError.AUTHENTICATION_FAILED.unless(owner.equals(Optional.of(name)));
     return password;
   }
 
-  /** Refuses the call unless its name has the permission. Otherwise the audit log gets the call when it ends. */
+  /** Refuses the call unless its caller has the permission. Otherwise the audit log gets the call when it ends. */
   void admitOperator(Call call, Predicate<Permissions> isEnough) {
-    if (isOn()) {
-      AccessList list = list();
-      EtcdError.PERMISSION_DENIED.unless(isEnough.test(list.names().get(nameOf(call.metadata, list))));
-      Audit.Event begun = eventOf(call.metadata, call.method.grpcPath(), Code.OK);
-      call.onEnd(code -> audit().onAdministered(new Audit.Event(begun.address(), begun.name(), begun.tokenId(), begun.request(), code)));
-    }
+    Identity caller = identityOf(call.metadata);
+    (caller.isAnonymous() ? NEEDS_TOKEN : EtcdError.PERMISSION_DENIED).unless(isEnough.test(caller.permissions()));
+    call.onEnd(code ->
+        audit.onAdministered(new Audit.Event(call.metadata.address(), caller.name(), caller.tokenId(), call.method.grpcPath(), code)));
   }
 
   /** For a request that is not a call. */
@@ -156,35 +163,18 @@ public final class Access {
   private EtcdError onFailed(Metadata metadata, String request, EtcdError error) {
     boolean isWrongToken = error.equals(EtcdError.INVALID_TOKEN) || error.equals(EtcdError.AUTHENTICATION_FAILED);
     boolean hasNoName = isWrongToken || error.equals(EtcdError.USER_EMPTY);
-    if (!isOn() || !(hasNoName || error.equals(EtcdError.PERMISSION_DENIED))) {
+    if (!(hasNoName || error.equals(EtcdError.PERMISSION_DENIED) || error.equals(NEEDS_TOKEN))) {
       return error;
     }
-    boolean isThrottled = isWrongToken && audit().onWrongToken(metadata.address());
+    boolean isThrottled = isWrongToken && audit.onWrongToken(metadata.address());
     Code code = isThrottled ? TOO_MANY_FAILURES.code() : hasNoName ? Code.UNAUTHENTICATED : Code.PERMISSION_DENIED;
-    audit().onRefused(hasNoName ? new Audit.Event(metadata.address(), "", "", request, code) : eventOf(metadata, request, code));
+    audit.onRefused(hasNoName ? new Audit.Event(metadata.address(), "", "", request, code) : eventOf(metadata, request, code));
     return isThrottled ? TOO_MANY_FAILURES : error;
   }
 
   private Audit.Event eventOf(Metadata metadata, String request, Code code) {
-    Optional<AccessList.Token> token = metadata.token().flatMap(secret -> tokenOf(secret, list()));
-    String name = token.map(AccessList.Token::name).or(metadata::certificateName).orElse("");
-    return new Audit.Event(metadata.address(), name, token.map(AccessList.Token::id).orElse(""), request, code);
-  }
-
-  private Audit audit() {
-    return control.orElseThrow().audit();
-  }
-
-  private AccessList list() {
-    return control.orElseThrow().names().get().orElseThrow(NO_NAMES::exception);
-  }
-
-  private Optional<String> nameOf(String token, AccessList list) {
-    return tokenOf(token, list).map(AccessList.Token::name);
-  }
-
-  private Optional<AccessList.Token> tokenOf(String secret, AccessList list) {
-    long nowMillis = control.orElseThrow().wallClock().millis();
-    return Optional.ofNullable(list.tokens().get(Secrets.hash(secret))).filter(known -> known.isValidAt(nowMillis));
+    Optional<Identity> user = metadata.token().map(Secrets::hash).flatMap(users::ofToken);
+    String name = user.map(Identity::name).or(metadata::certificateName).orElse("");
+    return new Audit.Event(metadata.address(), name, user.map(Identity::tokenId).orElse(""), request, code);
   }
 }

@@ -129,9 +129,9 @@ public final class Gateway {
     return access.isOn() ? User.STRANGER : User.UNCHECKED;
   }
 
-  /** With access control, throws an {@link EtcdException} unless the caller proves a name. */
+  /** Throws an {@link EtcdException} if the caller's credential is wrong, or is missing with access control. */
   public User userOf(Metadata metadata) {
-    return access.isOn() ? new User.Named(access.nameOf(metadata)) : User.UNCHECKED;
+    return User.admitted(access.nameOf(metadata));
   }
 
   /** Throws an {@link EtcdException} unless the caller may read the metrics. */

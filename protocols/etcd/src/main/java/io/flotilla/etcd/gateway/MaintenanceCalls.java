@@ -51,7 +51,7 @@ final class MaintenanceCalls {
 
   /** One hash runs at a time, so all of them together hold one page. */
   CompletionStage<Body> hash(Call call, HashKvRequest request) {
-    context.access.admitOperator(call, Permissions::admin);
+    context.access.admitOperator(call, permissions -> permissions.admin() || (permissions.operate() && Access.Rights.of(permissions).mayReadAll()));
     CompletionStage<Body> response = latestHash.thenCompose(_ -> new KeyHash(context, call).upTo(request.revision()));
     latestHash = context.self.adopt(response.handle((_, _) -> null));
     return response;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Holds calls back until a node that has just started has read the users, for at most the request timeout. Otherwise a
+ * Holds calls back until the node has read the users that they need, for at most the request timeout. Otherwise a
  * client would get an error for a write that needs only a moment more. The gateway's actor uses it.
  */
 final class UserWait {
@@ -56,7 +56,7 @@ final class UserWait {
   }
 
   private boolean mustWait(Call call) {
-    if (!context.access.lacksUsers() || PUBLIC.contains(call.method) || call.isEnded() || context.isStopping()) {
+    if (PUBLIC.contains(call.method) || !context.access.lacksUsersFor(call) || call.isEnded() || context.isStopping()) {
       return false;
     }
     Duration waited = Duration.ofNanos(context.self.nanos() - call.beganNanos);

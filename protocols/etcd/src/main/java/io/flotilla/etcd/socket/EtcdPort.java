@@ -3,6 +3,7 @@ package io.flotilla.etcd.socket;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.etcd.gateway.Gateway;
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.AllowedHosts;
 import io.flotilla.port.Link;
 import io.flotilla.port.RefusedConnections;
 import io.flotilla.port.ServerTls;
@@ -52,9 +53,10 @@ public final class EtcdPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public EtcdPort(PortSettings settings, EventLoops loops, Gateway gateway, PortMetrics metrics, BooleanSupplier admitsClients) {
+  public EtcdPort(PortSettings settings, AllowedHosts hosts, EventLoops loops, Gateway gateway, PortMetrics metrics,
+      BooleanSupplier admitsClients) {
     this.gateway = gateway;
-    requests = new Requests(settings, gateway, metrics);
+    requests = new Requests(settings, hosts.forPort(settings.tls().isPresent()), gateway, metrics);
     server = listen(settings, loops, new TcpServer.Protocol() {
       @Override
       public boolean isOpen() {

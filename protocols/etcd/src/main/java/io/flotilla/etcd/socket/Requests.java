@@ -7,6 +7,7 @@ import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
 import io.flotilla.etcd.wire.Request;
+import io.flotilla.port.AllowedHosts;
 import io.flotilla.port.ConnectionPlaces;
 import io.flotilla.port.Link;
 import io.flotilla.port.budget.FairBudget;
@@ -38,6 +39,7 @@ final class Requests {
       EtcdError.refusal(Code.PERMISSION_DENIED, Refusal.Kind.PERMISSION, "requests of web pages are refused");
 
   private final PortSettings settings;
+  private final AllowedHosts hosts;
   private final Gateway gateway;
   private final PortMetrics metrics;
   private final PlainRequests plain;
@@ -48,8 +50,9 @@ final class Requests {
       new FairBudget(PortSettings.PROBE_BYTES, PortSettings.PROBE_ALLOWANCE_BYTES, System::nanoTime);
   private final ConnectionPlaces places;
 
-  Requests(PortSettings settings, Gateway gateway, PortMetrics metrics) {
+  Requests(PortSettings settings, AllowedHosts hosts, Gateway gateway, PortMetrics metrics) {
     this.settings = settings;
+    this.hosts = hosts;
     this.gateway = gateway;
     this.metrics = metrics;
     places = new ConnectionPlaces(MAX_CONNECTIONS, settings.connections());
@@ -107,6 +110,9 @@ final class Requests {
     head.report().onPath(head.path());
     try {
       FROM_BROWSER.unless(head.header("origin").isEmpty());
+      if (!isHttp2) { // Browsers speak HTTP/2 only with TLS, and gRPC's clients send all kinds of host names.
+        checkHost(head);
+      }
       if (!head.method().equals("POST")) {
         return answerPlainly(head, outlet);
       }
@@ -130,6 +136,15 @@ final class Requests {
       head.report().onFailed(refused.error());
       var _ = isGrpc ? GrpcCall.refuse(outlet, refused.error()) : JsonCall.refuse(outlet, refused.error());
       return Incoming.IGNORED;
+    }
+  }
+
+  /** As at the REST API, probes are served for each name. */
+  private void checkHost(Head head) {
+    if (head.method().equals("POST") || head.path().equals("/metrics")) {
+      hosts.refusalOf(head.header("host").orElse("")).ifPresent(refusal -> {
+        throw EtcdError.refusal(Code.PERMISSION_DENIED, Refusal.Kind.PERMISSION, refusal).exception();
+      });
     }
   }
 

@@ -44,7 +44,7 @@ public record EtcdError(Code code, String message, Optional<Refusal.Cause> refus
       ofEtcd(Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password")
           .dueTo(Kind.CREDENTIALS, "the password is not a valid token of this user", "");
   public static final EtcdError AUTHENTICATION_OFF = ofEtcd(Code.FAILED_PRECONDITION, "authentication is not enabled")
-      .dueTo(Kind.UNSUPPORTED, "the client has sent a password, but access control is off", "flotilla.access");
+      .dueTo(Kind.UNSUPPORTED, "the password is not a token, and access control is off", "flotilla.access");
   public static final EtcdError INVALID_TOKEN = ofEtcd(Code.UNAUTHENTICATED, "invalid auth token")
       .dueTo(Kind.CREDENTIALS, "the token is unknown, expired or revoked", "");
   public static final EtcdError PERMISSION_DENIED = ofEtcd(Code.PERMISSION_DENIED, "permission denied")

@@ -81,7 +81,7 @@ final class EtcdStory {
   }
 
   EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes) {
-    this(world, limits, config, maxAnswerBytes, Access.OFF);
+    this(world, limits, config, maxAnswerBytes, SimulatedAccess.INSECURE);
   }
 
   EtcdStory(World world, Access access) {

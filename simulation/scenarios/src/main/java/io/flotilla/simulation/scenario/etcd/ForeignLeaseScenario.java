@@ -1,9 +1,9 @@
 package io.flotilla.simulation.scenario.etcd;
 
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.access.AccessMode;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.etcd.gateway.Access;
-import io.flotilla.etcd.gateway.Audit;
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.EtcdError;
@@ -21,7 +21,6 @@ import io.flotilla.etcd.wire.Request;
 import io.flotilla.simulation.scenario.etcd.EtcdStory.Answer;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,24 +30,11 @@ final class ForeignLeaseScenario {
   private static final long LEASE = 1;
   private static final int UNTIL_GROUP_IS_RAISED_MILLIS = 5_000;
 
-  private static final class NoAudit implements Audit {
-    @Override
-    public void onRefused(Event event) {}
-
-    @Override
-    public void onAdministered(Event event) {}
-
-    @Override
-    public boolean onWrongToken(String address) {
-      return false;
-    }
-  }
-
   private final EtcdStory story;
 
   ForeignLeaseScenario(World world) {
     AccessList users = AccessList.EMPTY.withName("a", writing("a/")).withName("b", writing("b/"));
-    story = new EtcdStory(world, Access.on(() -> Optional.of(users), () -> Instant.EPOCH, new NoAudit()));
+    story = new EtcdStory(world, SimulatedAccess.of(AccessMode.CONTROLLED, users));
   }
 
   private static Permissions writing(String prefix) {

@@ -4,7 +4,6 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.EtcdService;
-import io.flotilla.etcd.gateway.Access;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.gateway.Gateway;
 import io.flotilla.etcd.gateway.GatewaySettings;
@@ -61,7 +60,7 @@ final class HashScenario {
     String id = node.self().id();
     GatewaySettings settings =
         new GatewaySettings(Duration.ofSeconds(3), 128, new Allowance.Fixed(1_000), 1 << 20, EtcdStory.SWEEP_DELAY, Optional.empty());
-    gateways.put(id, new Gateway(node, settings, Access.OFF, new EtcdStory.GatewayWatch(world, () -> { }), EtcdStory.SPOOL));
+    gateways.put(id, new Gateway(node, settings, SimulatedAccess.INSECURE, new EtcdStory.GatewayWatch(world, () -> { }), EtcdStory.SPOOL));
     return EtcdService.withGateway(node, gateways.get(id), "http://" + id, id.equals("n1") ? EtcdStory.SMALL_PAGES : PageLimits.USUAL);
   }
 
