@@ -47,19 +47,27 @@ public final class RocksJournal extends AsyncWriteJournal {
     return FutureConverters.asScala(request.submit().thenApply(_ -> results));
   }
 
-  /** Adds all events of a write. If one cannot be serialized, adds none and returns the reason. */
+  /** Adds all events of a write. If one has tags or cannot be serialized, adds none and returns the reason. */
   private static Optional<Exception> encode(AtomicWrite write, TieredJournal.Request request) {
     try {
       List<PersistentRepr> untagged = new ArrayList<>();
       for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-        // Tags are for queries, which this journal does not offer. Pekko has no serializer for them.
-        untagged.add(event.payload() instanceof Tagged tagged ? event.withPayload(tagged.payload()) : event);
+        untagged.add(event.payload() instanceof Tagged tagged ? event.withPayload(payloadOf(tagged)) : event);
       }
       request.add(untagged);
       return Optional.empty();
     } catch (Exception e) {
       return Optional.of(e);
     }
+  }
+
+  /** Tags are for queries, which this journal does not offer. If it dropped them, a later projection would miss the event. */
+  private static Object payloadOf(Tagged tagged) {
+    if (tagged.tags().nonEmpty()) {
+      throw new IllegalArgumentException("the event has the tags %s, but this journal stores no tags; remove the tagger, or use another journal"
+          .formatted(CollectionConverters.asJava(tagged.tags()).stream().sorted().toList()));
+    }
+    return tagged.payload();
   }
 
   @Override

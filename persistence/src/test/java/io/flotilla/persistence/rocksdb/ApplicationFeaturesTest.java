@@ -9,7 +9,9 @@ import io.flotilla.persistence.StreamedSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -22,11 +24,14 @@ class ApplicationFeaturesTest {
   @TempDir Path folder;
 
   @Test
-  void aTaggedEventIsReplayedWithoutItsTags() {
+  void aWriteWithATaggedEventIsRejected() {
     try (TestSystem system = TestSystem.start(folder)) {
       JournalClient journal = new JournalClient(system);
-      journal.write(atomically(event("a", 1, new Tagged("event", Set.of("red")))));
-      assertThat(journal.replay("a").payloads()).containsExactly("event");
+      List<Object> answers = journal.write(atomically(event("a", 1, new Tagged("without tags", Set.of()))),
+          atomically(event("a", 2, "plain"), event("a", 3, new Tagged("event", Set.of("red")))));
+      assertThat(answers.getLast()).isInstanceOfSatisfying(WriteMessageRejected.class,
+          rejected -> assertThat(rejected.cause()).hasMessageContaining("[red]"));
+      assertThat(journal.replay("a").payloads()).containsExactly("without tags");
     }
   }
 
