@@ -57,8 +57,8 @@ function edit(list, { prefix, limit }) {
     if (!prefix && list.quotas.some(each => each.prefix === values.prefix)) throw new Error('This prefix already has a quota.');
     if (!values.size && !values.keys) throw new Error('Give a size, a number of keys, or both.');
     return change(list, 'PUT', prefix || values.prefix, {
-      ...values.size && { bytes: Math.floor(values.size * 1024 ** UNITS.indexOf(values.unit)) },
-      ...values.keys && { keys: Number(values.keys) },
+      bytes: values.size ? Math.floor(values.size * 1024 ** UNITS.indexOf(values.unit)) : null,
+      keys: values.keys ? Number(values.keys) : null,
     });
   };
   const number = (value, step) => ({ type: 'number', min: '0', step, value: value === null ? '' : String(value) });

@@ -31,7 +31,8 @@ paths:
     put:
       operationId: putQuota
       tags: [quotas]
-      summary: Create a quota, or replace both its limits
+      summary: Create a quota, or change its limits
+      description: A limit that is not named stays, and null removes it.
       security: [token: [admin]]
       requestBody:
         required: true
@@ -41,8 +42,8 @@ paths:
               type: object
               minProperties: 1
               properties:
-                bytes: {type: integer, format: int64, minimum: 0}
-                keys: {type: integer, format: int64, minimum: 0}
+                bytes: {type: [integer, 'null'], format: int64, minimum: 0}
+                keys: {type: [integer, 'null'], format: int64, minimum: 0}
       responses:
         '200':
           description: The quota is stored. The nodes enforce it as they count its data.

@@ -36,7 +36,7 @@ paths:
       operationId: putTable
       tags: [tables]
       summary: Create a table, add families, or change their rules
-      description: Families and rules that are not named stay, but `versions` alone removes `maxAge`. A change takes a second, until all clients use it.
+      description: Families and rules that are not named stay. A change takes a second, until all clients use it.
       security: [token: [write]]
       parameters:
         - name: Flotilla-Revision

@@ -60,6 +60,10 @@ public final class JsonFields {
     return object.has(name);
   }
 
+  public boolean isNull(String name) {
+    return required(name).isNull();
+  }
+
   public String string(String name) {
     JsonNode node = required(name);
     if (!node.isTextual()) {

@@ -75,6 +75,16 @@ class QuotaRoutesTest {
   }
 
   @Test
+  void aLimitThatIsNotNamedStays() {
+    send("PUT", "/v1/quotas/c%2F", "{'bytes':7,'keys':1}");
+
+    assertThat(send("PUT", "/v1/quotas/c%2F", "{'keys':2}").body()).contains("{\"bytes\":7,\"keys\":2}");
+    assertThat(send("PUT", "/v1/quotas/c%2F", "{'bytes':null}").body()).contains("{\"bytes\":null,\"keys\":2}");
+    assertThat(send("PUT", "/v1/quotas/c%2F", "{'keys':null}").body()).contains("\"status\":409", "no limit");
+    assertThat(server.send("DELETE", "/v1/quotas/c%2F", "").statusCode()).isEqualTo(200);
+  }
+
+  @Test
   void aLateChangeDoesNotUndoANewerOne() throws IOException {
     String seen = new ObjectMapper().readTree(server.get("/v1/quotas").body()).path("number").asText();
     assertThat(send("PUT", "/v1/quotas/b%2F", "{'bytes':7}", "Flotilla-As-Of", seen).statusCode()).isEqualTo(200);

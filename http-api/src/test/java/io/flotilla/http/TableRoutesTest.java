@@ -82,7 +82,7 @@ class TableRoutesTest {
     assertThat(expect(200, "PUT", "kept", "{'families':{'page':{},'links':{}}}"))
         .contains("{'links':{'versions':1},'page':{'versions':3},'stats':{'versions':1,'maxAge':'30d'}}");
     assertThat(expect(200, "PUT", "kept", "{'families':{'page':{'maxAge':'1d'},'stats':{'versions':2}}}"))
-        .contains("'page':{'versions':3,'maxAge':'1d'},'stats':{'versions':2}}");
+        .contains("'page':{'versions':3,'maxAge':'1d'},'stats':{'versions':2,'maxAge':'30d'}}");
     assertThat(expect(200, "PUT", "kept", "{'families':{'page':{'maxAge':'none'}}}")).contains("'page':{'versions':3},");
   }
 

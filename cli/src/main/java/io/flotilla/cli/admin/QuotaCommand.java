@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,13 +35,29 @@ public final class QuotaCommand {
   private static final String PREFIX_HELP = "a prefix of keys, etcd://PREFIX or s3://BUCKET";
   private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
   private static final int LOOKS_PER_LINE = 20;
+  private static final String NONE = "none";
 
   static final class Limits {
-    @Option(names = "--size", paramLabel = "SIZE", converter = SizeText.class, description = "the maximum size, such as 500MB or 10GiB")
-    private Long bytes;
+    @Option(names = "--size", paramLabel = "SIZE", converter = SizeOrNone.class, description = "the maximum size, such as 500MB or 10GiB, or none")
+    private OptionalLong bytes;
 
-    @Option(names = "--keys", paramLabel = "N", converter = KvCommand.Count.class, description = "the maximum number of keys, or of versions of objects")
-    private Long keys;
+    @Option(names = "--keys", paramLabel = "N", converter = CountOrNone.class,
+        description = "the maximum number of keys, or of versions of objects, or none")
+    private OptionalLong keys;
+  }
+
+  static final class SizeOrNone implements ITypeConverter<OptionalLong> {
+    @Override
+    public OptionalLong convert(String text) {
+      return text.equals(NONE) ? OptionalLong.empty() : OptionalLong.of(new SizeText().convert(text));
+    }
+  }
+
+  static final class CountOrNone implements ITypeConverter<OptionalLong> {
+    @Override
+    public OptionalLong convert(String text) {
+      return text.equals(NONE) ? OptionalLong.empty() : OptionalLong.of(new KvCommand.Count().convert(text));
+    }
   }
 
   @Command(name = "list", description = "Lists the quotas with their limits and use.")
@@ -48,14 +66,14 @@ public final class QuotaCommand {
     cluster.print(all, all.path("quotas").isEmpty() ? "There are no quotas." : tableOf(all.path("quotas").valueStream()));
   }
 
-  @Command(name = "set", description = "Creates a quota, or replaces both its limits. Waits until its data is counted. Needs admin.")
+  @Command(name = "set", description = "Creates a quota, or changes the limits that you name. Waits until its data is counted. Needs admin.")
   void set(@Mixin AdminRequests cluster, @Parameters(paramLabel = "PREFIX", description = PREFIX_HELP) String prefix,
       @ArgGroup(exclusive = false, multiplicity = "1") Limits limits) throws IOException, InterruptedException {
     Map<String, Long> body = new HashMap<>();
-    Optional.ofNullable(limits.bytes).ifPresent(bytes -> body.put("bytes", bytes));
-    Optional.ofNullable(limits.keys).ifPresent(keys -> body.put("keys", keys));
+    Optional.ofNullable(limits.bytes).ifPresent(bytes -> body.put("bytes", bytes.isPresent() ? bytes.getAsLong() : null));
+    Optional.ofNullable(limits.keys).ifPresent(keys -> body.put("keys", keys.isPresent() ? keys.getAsLong() : null));
     JsonNode quota = change(cluster, Request.json("PUT", path("quotas", prefix), body));
-    if (limits.bytes != null && prefix.startsWith("etcd://")) {
+    if (body.get("bytes") != null && prefix.startsWith("etcd://")) {
       cluster.sayProgress("Old versions count until they are compacted. Set flotilla.etcd.retention, unless a client compacts.");
     }
     for (int looks = 1; !quota.path("counted").asBoolean(); looks++) {

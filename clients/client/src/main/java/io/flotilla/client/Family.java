@@ -50,8 +50,7 @@ public final class Family {
     Optional<JsonObject> existing = existingFamilies.filter(all -> all.has(name)).map(all -> all.object(name));
     long count = versions.isPresent() ? versions.getAsInt() : existing.map(old -> old.number("versions")).orElse(1L);
     JsonText rules = new JsonText().with("versions", count);
-    maxAge.or(() -> existing.flatMap(old -> old.optionalString("maxAge"))).filter(age -> !age.equals(NO_AGE))
-        .ifPresent(age -> rules.with("maxAge", age));
+    maxAge.or(() -> existing.flatMap(old -> old.optionalString("maxAge"))).ifPresent(age -> rules.with("maxAge", age));
     families.with(name, rules);
   }
 }

@@ -96,4 +96,13 @@ class TableTest {
     assertThat(node.requests.get(3).body().replace('"', '\''))
         .isEqualTo("{'families':{'page':{'versions':3},'stats':{'versions':2,'maxAge':'30d'}}}");
   }
+
+  @Test
+  void theRemovalOfAMaximumAgeIsSpelledOut() {
+    FakeNode node = cluster.node(inTurn(HAS_TABLE, HAS_TABLE));
+
+    resultOf(table(node).create(Family.named("stats").withoutMaxAge()));
+
+    assertThat(node.requests.get(1).body()).contains("\"maxAge\":\"none\"");
+  }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** {@code /v1/quotas}. The prefix is in the path, so that the audit log has it. */
 public record QuotaRoutes(QuotaClient client, QuotaGuard guard,
@@ -59,18 +60,34 @@ public record QuotaRoutes(QuotaClient client, QuotaGuard guard,
     QuotaScope scope = scopeOf(call);
     OptionalLong asOf = AsOfHeader.of(call);
     return bodies.readObject(call, List.of("bytes", "keys"), body -> {
-      QuotaLimits limits = new QuotaLimits(limitOf(body, "bytes"), limitOf(body, "keys"));
-      if (limits.bytes().isEmpty() && limits.keys().isEmpty()) {
+      UnaryOperator<Optional<Long>> bytes = changeOf(body, "bytes");
+      UnaryOperator<Optional<Long>> keys = changeOf(body, "keys");
+      if (body.names().isEmpty()) {
         throw Problem.badRequest("body: must have bytes, keys or both").refused();
       }
       return obstacles.apply(scope).thenAccept(obstacle -> obstacle.ifPresent(QuotaRoutes::refuse))
-          .thenCompose(_ -> client.change(scope, Optional.of(limits), asOf))
-          .thenApply(reply -> AdminAnswers.of(reply, Answers.json(jsonOf(scope.toString(), limits))));
+          .thenCompose(_ -> AdminAnswers.show(client.read(), table -> {
+            Optional<QuotaLimits> before = table.find(scope.toString());
+            return set(scope, new QuotaLimits(bytes.apply(before.flatMap(QuotaLimits::bytes)), keys.apply(before.flatMap(QuotaLimits::keys))), asOf);
+          }));
     });
   }
 
-  private static Optional<Long> limitOf(JsonFields body, String name) {
-    return body.has(name) ? Optional.of(body.number(name)) : Optional.empty();
+  private CompletionStage<Response> set(QuotaScope scope, QuotaLimits limits, OptionalLong asOf) {
+    if (limits.bytes().isEmpty() && limits.keys().isEmpty()) {
+      throw Problem.of(Problem.Kind.CONFLICT, "the quota of '%s' would have no limit; remove the quota instead".formatted(scope)).refused();
+    }
+    return client.change(scope, Optional.of(limits), asOf)
+        .thenApply(reply -> AdminAnswers.of(reply, Answers.json(jsonOf(scope.toString(), limits))));
+  }
+
+  /** A limit that is not named stays, and null removes it. */
+  private static UnaryOperator<Optional<Long>> changeOf(JsonFields body, String name) {
+    if (!body.has(name)) {
+      return UnaryOperator.identity();
+    }
+    Optional<Long> limit = body.isNull(name) ? Optional.empty() : Optional.of(body.number(name));
+    return _ -> limit;
   }
 
   private static void refuse(MeteredStore.Obstacle obstacle) {

@@ -53,10 +53,7 @@ final class TableParser {
     return changes;
   }
 
-  /**
-   * A rule that is not named stays. Otherwise the next write could drop versions that the user wants to keep. For the same reason,
-   * {@code versions} alone removes the maximum age: programs for release 1.0.0 ask for that in this way.
-   */
+  /** A rule that is not named stays. Otherwise the next write could drop versions, or expired ones could come back. */
   private static UnaryOperator<Family> change(JsonFields rules) {
     rules.checkNames(List.of("versions", "maxAge"));
     OptionalInt versions = rules.has("versions")
@@ -64,8 +61,7 @@ final class TableParser {
     Optional<String> ageText = rules.optionalString("maxAge");
     Optional<Duration> maxAge = ageText.filter(text -> !text.equals("none"))
         .map(text -> Durations.parse(rules.pointer("maxAge"), text, TableLimits.MIN_AGE, TableLimits.MAX_AGE));
-    boolean setsAge = ageText.isPresent() || versions.isPresent();
-    return before -> new Family(versions.orElse(before.versions()), setsAge ? maxAge : before.maxAge());
+    return before -> new Family(versions.orElse(before.versions()), ageText.isPresent() ? maxAge : before.maxAge());
   }
 
   // Mutations

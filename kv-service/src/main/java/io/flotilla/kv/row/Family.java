@@ -20,7 +20,7 @@ public record Family(int versions, Optional<Duration> maxAge) {
         "maxAge must be from 1 second to %d days, not %s", TableLimits.MAX_AGE.toDays(), age));
   }
 
-  /** A family that keeps this many versions, however old they are. */
+  /** A family that keeps this many versions, and has no maximum age. */
   public static Family keeping(int versions) {
     return new Family(versions, Optional.empty());
   }

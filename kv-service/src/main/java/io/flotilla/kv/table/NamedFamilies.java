@@ -18,6 +18,10 @@ final class NamedFamilies {
   private final Map<String, String> places = new LinkedHashMap<>();
   private boolean usesAll;
 
+  NamedFamilies(String family) {
+    places.put(family, "the family");
+  }
+
   NamedFamilies(Mutation mutation) {
     for (int i = 0; i < mutation.checks().size(); i++) {
       addColumn(mutation.checks().get(i).column(), "the check at /if/" + i);

@@ -52,15 +52,24 @@ public final class Tables {
   }
 
   /**
-   * Creates a table. If it exists, these families get these rules, and the others stay as they are. That takes a
-   * second, until all clients use them.
+   * Creates a table. If it exists, these families get these rules, and the others stay as they are. So does the
+   * maximum age of a family that is passed without one. A change takes a second, until all clients use it.
    *
    * @return whether the table is new
    */
   public CompletableFuture<Boolean> create(String name, Map<String, Family> families) {
     Map<String, UnaryOperator<Family>> changes = new TreeMap<>();
-    TableRules.checked(families).forEach((family, rules) -> changes.put(family, _ -> rules));
+    TableRules.checked(families).forEach((family, rules) ->
+        changes.put(family, before -> new Family(rules.versions(), rules.maxAge().or(before::maxAge))));
     return catalog.define(name, changes, OptionalLong.empty()).thenApply(Catalog.Defined::isNew);
+  }
+
+  /** Removes the maximum age of an existing family. Expired versions that have not been collected yet come back. */
+  public CompletableFuture<Void> removeMaxAge(String name, String family) {
+    NamedFamilies named = new NamedFamilies(TableNames.checkFamily(family));
+    return catalog.rulesOf(name).thenApply(rules -> named.select(name, rules))
+        .thenCompose(_ -> catalog.define(name, Map.of(family, before -> Family.keeping(before.versions())), OptionalLong.empty()))
+        .thenApply(_ -> null);
   }
 
   /** Empty if there is no such table. */

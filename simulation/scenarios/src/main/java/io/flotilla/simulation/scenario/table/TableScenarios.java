@@ -152,9 +152,12 @@ public final class TableScenarios {
 
   private static void limits(TableStory story) {
     story.result(() -> story.tables.create("t", Map.of("f", Family.keeping(1).withMaxAge(Duration.ofDays(1)))));
+    story.result(() -> story.tables.create("t", Map.of("f", Family.keeping(2)))); // The maximum age stays.
     Table table = story.tables.table("t");
     long nowMillis = story.world.node(TableStory.DOOR).clock().millis();
     expectRefusal(story, table, Mutation.set("f:a", nowMillis, new byte[1]), KvReply.Invalid.class);
+    story.result(() -> story.tables.removeMaxAge("t", "f").thenApply(_ -> true));
+    story.result(() -> table.mutate("old", Mutation.set("f:a", nowMillis, new byte[1])));
 
     IntStream.range(0, 17).forEach(i -> story.result(() -> table.mutate("row", Mutation.set("f:" + i, new byte[1_000_000]))));
     expectRefusal(story, table, Mutation.deleteRow(), KvReply.TooLarge.class);
