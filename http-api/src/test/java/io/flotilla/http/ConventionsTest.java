@@ -2,7 +2,9 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +58,19 @@ class ConventionsTest {
   @ValueSource(strings = {"/v1/kv/a", "/v1/kv/absent", "/v1/kv", "/v1/cluster", "/readyz"})
   void noProxyMayKeepARead(String path) {
     assertThat(server.get(path).headers().allValues("Cache-Control")).containsExactly("no-store");
+  }
+
+  @Test
+  void aRetryWithSeveralTagsGetsItsFirstResponseAlthoughNoneMatchesAnyMore() {
+    KvRequest.Condition first = new KvRequest.Condition.RevisionIs(8);
+    server.store.answerStampedWith(write ->
+        ((KvRequest.Put) write).condition().equals(first) ? new KvReply.Written(2, 10, 3) : GroupReplies.STAMP_REUSED);
+    String session = "123e4567-e89b-12d3-a456-426614174000";
+
+    assertThat(server.send("PUT", "/v1/kv/a", "new", "If-Match", "\"9\", \"8\"", "Flotilla-Session", session, "Flotilla-Sequence", "0")
+        .body()).contains("\"revision\":10");
+    assertThat(server.send("PUT", "/v1/kv/a", "new", "If-Match", "\"9\", \"7\"", "Flotilla-Session", session, "Flotilla-Sequence", "0")
+        .statusCode()).isEqualTo(409);
   }
 
   @ParameterizedTest(name = "{0} {1} with {2}: {3} gives {4}")

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** A fake in-memory store. It records the requests and returns the replies that the test sets. */
 final class FakeStore implements KvClient {
@@ -37,6 +38,12 @@ final class FakeStore implements KvClient {
   private final Semaphore arrived = new Semaphore(0);
   private volatile Optional<KvReply> scripted = Optional.empty();
   private volatile Optional<CompletableFuture<KvReply>> pending = Optional.empty();
+  private volatile Optional<Function<KvRequest.Write, KvReply>> session = Optional.empty();
+
+  /** From now on, this function answers the writes with a stamp. */
+  void answerStampedWith(Function<KvRequest.Write, KvReply> replies) {
+    session = Optional.of(replies);
+  }
 
   /** From now on, every request gets this reply. */
   void answerWith(KvReply reply) {
@@ -62,6 +69,7 @@ final class FakeStore implements KvClient {
     revisions.set(0);
     scripted = Optional.empty();
     pending = Optional.empty();
+    session = Optional.empty();
   }
 
   /** Waits for a request. False if none arrives in time. */
@@ -91,7 +99,7 @@ final class FakeStore implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
     stamps.add(stamp);
-    return execute(write);
+    return session.isPresent() ? CompletableFuture.completedFuture(session.get().apply(write)) : execute(write);
   }
 
   @Override

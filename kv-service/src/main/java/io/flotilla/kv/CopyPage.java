@@ -26,6 +26,6 @@ public record CopyPage(List<Copied> items, long droppedRevision, Optional<CopyPr
 
   public record CopiedChange(HistoryEntry entry) implements Copied {}
 
-  /** A session with one of the replies that its client may still need. All replies together could be too large for a page. */
+  /** A session with one {@code KeptReply} that its client may still need. All replies together could be too large for a page. */
   public record CopiedReply(SessionStamp stamp, long firstOutstanding, byte[] reply) implements Copied {}
 }

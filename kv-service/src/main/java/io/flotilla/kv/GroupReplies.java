@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 public final class GroupReplies {
   public static final KvReply NEEDS_UPGRADE =
       new KvReply.Conflict("the request needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
+  public static final KvReply STAMP_REUSED =
+      new KvReply.Conflict("the session has used this sequence number for another write; send this one with a higher number");
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
   /** How a group at level 1 refuses the requests of level 2: their interface and name. Older nodes send the same bytes. */

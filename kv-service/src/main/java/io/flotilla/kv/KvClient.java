@@ -15,8 +15,9 @@ public interface KvClient extends AutoCloseable {
   CompletionStage<KvReply> execute(KvRequest request);
 
   /**
-   * Executes a write in the caller's own session. A retry with the same stamp returns the first reply. A session may have only one write in
-   * progress at a time, because a new sequence number confirms that the replies to all earlier writes have arrived.
+   * Executes a write in the caller's own session. A retry with the same stamp returns the first reply, and another write with it gets
+   * {@link KvReply.Conflict}. A session may have only one write in progress at a time, because a new sequence number confirms that the replies
+   * to all earlier writes have arrived.
    */
   CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp);
 

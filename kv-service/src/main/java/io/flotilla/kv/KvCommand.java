@@ -1,5 +1,6 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.meter.MeterCommand;
@@ -8,7 +9,8 @@ import io.flotilla.raft.machine.meter.Meters;
 /** A command in the log of a group that serves keys. */
 public sealed interface KvCommand
     permits WriteCommand, MoveCommand, VoteCommand, BackupCommand, RestoreCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead,
-    KvCommand.Refuse, KvCommand.CheckDeadlines, KvCommand.RaiseRevision, CacheHold.Take, CacheHold.Release, KvCommand.ChangeMeters {
+    KvCommand.Partial, KvCommand.WithChecksum, KvCommand.CheckDeadlines, KvCommand.RaiseRevision, CacheHold.Take, CacheHold.Release,
+    KvCommand.ChangeMeters {
   RecordCodec<KvCommand> CODEC = RecordCodec.of(KvCommand.class);
 
   /** A write that reserves its keys if transactions have locked them. */
@@ -21,7 +23,14 @@ public sealed interface KvCommand
    * Stores a refusal as the reply to a write, unless the write has a reply already. If the client refused it by itself, it could report "not
    * applied" about a write of which another copy is applied.
    */
-  record Refuse(WriteCommand write, KvReply refusal) implements KvCommand {}
+  record Refuse(WriteCommand write, KvReply refusal) implements Partial {}
+
+  /** A command that has the stamp of a write, but only some of its keys. */
+  sealed interface Partial extends KvCommand permits Refuse, VoteCommand.Prepare {}
+
+  /** The same with the {@link WriteChecksum} of the whole write. The reply is that of the command. */
+  @Since(KeptReply.LEVEL)
+  record WithChecksum(int checksum, Partial command) implements KvCommand {}
 
   /** Ends leases and holds, and reports votes that are overdue at the time of the entry. The leader proposes it as the state machine's alarm. */
   record CheckDeadlines() implements KvCommand {}

@@ -15,7 +15,8 @@ public sealed interface VoteCommand extends KvCommand {
    * @param parts all parts of the transaction, so that a resolver can finish it
    * @param write a batch with the checks and operations of this part
    */
-  record Prepare(Part part, List<Part> parts, Claim claim, WriteCommand write, Findings.Positions positions) implements OfPart {
+  record Prepare(Part part, List<Part> parts, Claim claim, WriteCommand write, Findings.Positions positions)
+      implements OfPart, KvCommand.Partial {
     public Prepare {
       if (!(write.write() instanceof KvRequest.Batch)) {
         throw new IllegalArgumentException("a part must be a batch");

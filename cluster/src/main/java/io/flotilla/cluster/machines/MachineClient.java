@@ -42,6 +42,9 @@ public final class MachineClient {
     /** Not applied, and neither was any earlier call that needed this version of the machine. */
     record VersionTooLow(String detail) implements Result {}
 
+    /** Not applied, because another command had this stamp. */
+    record StampReused(String detail) implements Result {}
+
     record Unknown(String detail) implements Result {}
   }
 
@@ -174,6 +177,8 @@ public final class MachineClient {
       case MachineReply.Threw(var exception) -> new Result.Thrown("%s threw %s".formatted(name, exception));
       case MachineReply.Superseded _ -> new Result.Unknown(
           "%s has applied a later command of this session, and no longer knows the outcome of this one".formatted(name));
+      case MachineReply.StampReused _ -> new Result.StampReused(
+          "%s has applied another command with this stamp; send this one with a higher sequence number".formatted(name));
       case MachineReply.SessionsFull _ -> new Result.NotApplied(
           "the sessions of %s take all of their %d bytes; reuse a session, or wait until old ones end"
               .formatted(groupId, guards.maxSessionBytes()), true);

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.machines;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 
@@ -20,6 +21,10 @@ sealed interface MachineReply {
   /** The session has moved on, so the reply is gone if there ever was one. */
   @Since(2)
   record Superseded() implements MachineReply {}
+
+  /** Not applied: the session has the reply to another command with this stamp. */
+  @Since(KeptReply.LEVEL)
+  record StampReused() implements MachineReply {}
 
   /** This copy was not applied, because it would begin a further session. */
   @Since(MachineCommand.Guarded.LEVEL)

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.machines;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import java.io.DataOutputStream;
@@ -10,10 +11,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.zip.CRC32C;
 
 /** Applies each stamp only once (Raft §8). It keeps a reply until its sender no longer waits for it. Not thread-safe. */
 final class MachineSessions {
@@ -31,6 +34,11 @@ final class MachineSessions {
   @Since(2)
   record Saved(List<SavedSession> sessions) {
     static final RecordCodec<Saved> CODEC = RecordCodec.of(Saved.class);
+
+    Saved withoutChecksums() {
+      return new Saved(sessions.stream().map(session -> new SavedSession(session.id(), session.lastUsedMillis(), session.firstOutstanding(),
+          session.replies().stream().map(kept -> new SavedReply(kept.sequence(), KeptReply.replyOf(kept.reply()))).toList())).toList());
+    }
 
     /** Leaves out the replies, which may differ between replicas without harm. */
     void writeStampsTo(OutputStream stream) throws IOException {
@@ -50,6 +58,7 @@ final class MachineSessions {
   @Since(2)
   record SavedSession(UUID id, long lastUsedMillis, long firstOutstanding, List<SavedReply> replies) {}
 
+  /** {@code reply} is a {@link KeptReply}. */
   @Since(2)
   record SavedReply(long sequence, byte[] reply) {}
 
@@ -74,15 +83,25 @@ final class MachineSessions {
   }
 
   /** Returns the encoded {@link MachineReply}. {@code apply} is called only for a stamp that is new. */
-  byte[] once(MachineCommand.Stamped command, long timeMillis, Supplier<MachineReply> apply) {
+  byte[] once(MachineCommand.Stamped command, long timeMillis, int level, Supplier<MachineReply> apply) {
     Session session = use(command.sessionId(), timeMillis, command.firstOutstanding());
     if (command.sequence() < session.firstOutstanding) {
       return MachineReply.CODEC.encode(new MachineReply.Superseded());
     }
+    OptionalInt checksum = level >= KeptReply.LEVEL ? OptionalInt.of(checksumOf(command.command())) : OptionalInt.empty();
     if (!session.replies.containsKey(command.sequence())) {
-      keep(session, command.sequence(), MachineReply.CODEC.encode(apply.get()));
+      byte[] reply = MachineReply.CODEC.encode(apply.get());
+      keep(session, command.sequence(), KeptReply.of(checksum, reply));
+      return reply;
     }
-    return session.replies.get(command.sequence());
+    byte[] kept = session.replies.get(command.sequence());
+    return KeptReply.isOfOtherRequest(kept, checksum) ? MachineReply.CODEC.encode(new MachineReply.StampReused()) : KeptReply.replyOf(kept);
+  }
+
+  private static int checksumOf(byte[] command) {
+    CRC32C crc = new CRC32C();
+    crc.update(command);
+    return (int) crc.getValue();
   }
 
   /** No session ends early to make room. Otherwise its stamp could be applied twice. */
@@ -115,13 +134,17 @@ final class MachineSessions {
   }
 
   private static long paddingOf(byte[] reply) {
-    return isException(reply) ? EXCEPTION_BYTES - reply.length : 0;
+    return isException(reply, KeptReply.startOfReply(reply)) ? EXCEPTION_BYTES - reply.length : 0;
   }
 
   /** Whether these bytes are a {@link MachineReply.Threw}. */
   static boolean isException(byte[] reply) {
+    return isException(reply, 0);
+  }
+
+  private static boolean isException(byte[] bytes, int start) {
     int prefix = EMPTY_EXCEPTION.length - 1;
-    return reply.length > prefix && Arrays.equals(reply, 0, prefix, EMPTY_EXCEPTION, 0, prefix);
+    return bytes.length > start + prefix && Arrays.equals(bytes, start, start + prefix, EMPTY_EXCEPTION, 0, prefix);
   }
 
   /** The oldest session ends after this time. {@code Long.MAX_VALUE} if there is none. */

@@ -121,7 +121,7 @@ public final class SessionMachine implements StateMachine {
 
   private byte[] runOnce(long index, long timeMillis, Stamped stamped) {
     mayHaveData = true;
-    return sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
+    return sessions.once(stamped, timeMillis, level, () -> run(index, timeMillis, stamped.command()));
   }
 
   /** The session keeps an exception like any reply. Otherwise a late copy could succeed after its sender saw the failure. */
@@ -178,16 +178,15 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public SnapshotContent snapshot() {
-    return snapshotWith(header);
+    return snapshotWith(header, sessions.view());
   }
 
-  /** It has no digest, so a group of any level can restore version 1. */
+  /** It has no digest and no checksums, so a group of any level can restore version 1. */
   SnapshotContent snapshotForBackup() {
-    return snapshotWith(header.withoutThrows());
+    return snapshotWith(header.withoutThrows(), sessions.view().withoutChecksums());
   }
 
-  private SnapshotContent snapshotWith(MachineHeader frozen) {
-    MachineSessions.Saved saved = sessions.view();
+  private SnapshotContent snapshotWith(MachineHeader frozen, MachineSessions.Saved saved) {
     SnapshotContent content = machine.snapshot();
     return out -> {
       frozen.writeTo(out);

@@ -88,6 +88,17 @@ class SessionMachineTest {
     return ((MachineReply.Returned) reply).bytes();
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, true", "8, false"})
+  void anotherCommandWithAUsedStampGetsTheFirstReplyOnlyInOldLogs(int level, boolean getsFirstReply) {
+    machine.useLevel(level);
+    apply(SESSION, 0, 0, new byte[] {1});
+
+    assertThat(apply(SESSION, 0, 0, new byte[] {2}) instanceof MachineReply.Returned).isEqualTo(getsFirstReply);
+    assertThat(bytesOf(apply(SESSION, 0, 0, new byte[] {1}))).containsExactly(1);
+    assertThat(echo.applied).isEqualTo(1);
+  }
+
   @Test
   void anyBytesPassThroughAndNoneEnterTheLogWithoutAStamp() {
     Random random = new Random(1);

@@ -89,7 +89,8 @@ public final class MachineGroup {
   /**
    * The same with the caller's stamp. For an hour, a call with the same stamp on any node returns the first reply, and applies
    * nothing. So the caller can repeat a command whose outcome is unknown. A refusal is {@code UNKNOWN} too, because an earlier call
-   * may have been applied. Only a command that is too large, or needs a higher version, is {@code NOT_APPLIED}.
+   * may have been applied. Only a command that is too large, needs a higher version, or differs from the first one with this
+   * stamp is {@code NOT_APPLIED}.
    *
    * @param stamp a session has one command at a time, and each new one has a higher sequence number. A new session is refused
    *     with {@link MachineException#isFull} while the sessions take a quarter of {@code flotilla.raft.max-state-size}
@@ -130,6 +131,7 @@ public final class MachineGroup {
           throw new MachineException(Outcome.NOT_APPLIED, explain.apply(detail), isFull);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.VersionTooLow(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.StampReused(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, explain.apply(detail));
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
       case Result.ReplyTooLarge(var detail) -> throw new MachineException(Outcome.REPLY_TOO_LARGE, detail);

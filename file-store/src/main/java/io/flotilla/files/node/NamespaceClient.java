@@ -179,6 +179,7 @@ public final class NamespaceClient {
       case Result.Unknown(var detail)       -> throw new StoreException(ifUnknown, detail);
       case Result.Thrown(var detail)        -> throw new IllegalStateException(detail);
       case Result.VersionTooLow(var detail) -> throw new IllegalStateException(detail);
+      case Result.StampReused(var detail)   -> throw new IllegalStateException(detail);
       case Result.ReplyTooLarge(var detail) -> throw new IllegalStateException(detail);
     };
   }

@@ -3,6 +3,7 @@ package io.flotilla.http.store;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.kv.Check;
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The condition of a request for one key: the parameter {@code version}, or a header of RFC 9110 §13.1. */
 sealed interface Precondition {
@@ -63,10 +65,20 @@ sealed interface Precondition {
       return use.apply(revisions.isEmpty() ? NEVER : new Condition.RevisionIs(revisions.getFirst()));
     }
     return client.execute(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)).thenCompose(reply -> switch (reply) {
-      case KvReply.Found found when revisions.contains(found.revision()) -> use.apply(new Condition.RevisionIs(found.revision()));
-      case KvReply.Found _, KvReply.NotFound _ -> use.apply(NEVER);
+      case KvReply.Found found when revisions.contains(found.revision()) ->
+          orAsBefore(new Condition.RevisionIs(found.revision()), revisions, use);
+      case KvReply.Found _, KvReply.NotFound _ -> orAsBefore(NEVER, revisions, use);
       default -> CompletableFuture.completedFuture(reply);
     });
+  }
+
+  /** An earlier attempt may have found another revision. Its session gives the reply only to a write with the same condition. */
+  private static CompletionStage<KvReply> orAsBefore(Condition now, List<Long> revisions, Function<Condition, CompletionStage<KvReply>> use) {
+    CompletionStage<KvReply> reply = use.apply(now);
+    for (Condition before : Stream.concat(revisions.stream().map(Condition.RevisionIs::new), Stream.of(NEVER)).toList()) {
+      reply = reply.thenCompose(last -> last.equals(GroupReplies.STAMP_REUSED) ? use.apply(before) : CompletableFuture.completedFuture(last));
+    }
+    return reply;
   }
 
   /** The store has no negation, but a batch has two branches. The first one always fails, and so reports the key's version and revision. */

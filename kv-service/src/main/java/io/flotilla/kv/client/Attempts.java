@@ -11,14 +11,18 @@ import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.PartialWrites;
+import io.flotilla.kv.WriteChecksum;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.transaction.Share;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Makes the single attempts of a request: a query, a command to one group, or two-phase commit. */
 final class Attempts {
@@ -89,7 +93,7 @@ final class Attempts {
     }
     hasOtherCopies |= encoded.hasCallersStamp;
     return keyWait.awaitInClient(batch).thenCompose(_ ->
-        context.coordinator().commit(context.ids().get(), command(), shares, keyWait.claimed(false).claim()));
+        context.coordinator().commit(context.ids().get(), command(), checksum(), shares, keyWait.claimed(false).claim()));
   }
 
   CompletionStage<KvResult> sendTo(String group) {
@@ -125,14 +129,30 @@ final class Attempts {
     // The group needs only the stamp and the first key. The whole batch might be too large for one group.
     KvRequest.Get firstKey = new KvRequest.Get(new Key(encoded.request.firstKey()), KvRequest.Consistency.LINEARIZABLE);
     KvCommand.Refuse refuse = new KvCommand.Refuse(command().with(new KvRequest.Batch(List.of(firstKey))), refusal);
-    return send(route.owner(), GroupRequest.Kind.COMMAND, KvCommand.CODEC.encode(refuse));
+    String group = route.owner();
+    groups = List.of(group);
+    Function<byte[], GroupRequest> requestOf = bytes -> requestOf(group, GroupRequest.Kind.COMMAND, bytes);
+    return PartialWrites.send(refuse, checksum(), requestOf.andThen(context.groups()::send))
+        .thenApply(answer -> resultOf(requestOf.apply(KvCommand.CODEC.encode(refuse)), answer));
+  }
+
+  /** The client's own session never uses a stamp twice. */
+  private OptionalInt checksum() {
+    return encoded.hasCallersStamp ? OptionalInt.of(WriteChecksum.of(command().write())) : OptionalInt.empty();
   }
 
   private CompletionStage<KvResult> send(String group, GroupRequest.Kind kind, byte[] bytes) {
     groups = List.of(group);
-    GroupRequest sent = new GroupRequest(group, kind, bytes, context.limit(), context.waitsForRoom(), GroupReplies::isException);
-    return context.groups().send(sent).thenApply(answer -> hasOtherCopies && answer instanceof GroupReply.TooLarge
-        ? new KvReply.OutcomeUnknown() : GroupReplies.resultOf(sent, answer));
+    GroupRequest sent = requestOf(group, kind, bytes);
+    return context.groups().send(sent).thenApply(answer -> resultOf(sent, answer));
+  }
+
+  private GroupRequest requestOf(String group, GroupRequest.Kind kind, byte[] bytes) {
+    return new GroupRequest(group, kind, bytes, context.limit(), context.waitsForRoom(), GroupReplies::isException);
+  }
+
+  private KvResult resultOf(GroupRequest sent, GroupReply answer) {
+    return hasOtherCopies && answer instanceof GroupReply.TooLarge ? new KvReply.OutcomeUnknown() : GroupReplies.resultOf(sent, answer);
   }
 
   private WriteCommand command() {

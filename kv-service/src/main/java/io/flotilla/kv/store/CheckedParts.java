@@ -1,5 +1,6 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.LeaseId;
@@ -37,7 +38,7 @@ final class CheckedParts {
           session.firstOutstanding(), session.latestSequence(), session.replies().size());
       session.replies().forEach((sequence, reply) -> {
         out.writeNumbers(sequence);
-        out.write(withoutText(reply));
+        out.write(KeptReply.of(KeptReply.checksumOf(reply), withoutText(KeptReply.replyOf(reply))));
       });
     }));
   }

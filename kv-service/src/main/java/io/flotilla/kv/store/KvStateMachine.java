@@ -1,5 +1,6 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.Level;
@@ -31,6 +32,7 @@ import io.flotilla.kv.StoreStatistics;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
+import io.flotilla.kv.WriteChecksum;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotContent;
@@ -48,6 +50,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -166,16 +169,13 @@ public final class KvStateMachine implements StateMachine {
     votes.expire();
     writeFreeze.expire();
     return switch (decoded) {
-      case WriteCommand write -> once(write, timeMillis, () -> execute(write, Optional.empty(), index));
-      case KvCommand.ClaimedWrite(var write, var claim) -> once(write, timeMillis, () -> execute(write, Optional.of(claim), index));
+      case WriteCommand write -> once(write, checksumOf(write), timeMillis, () -> execute(write, Optional.empty(), index));
+      case KvCommand.ClaimedWrite(var write, var claim) ->
+          once(write, checksumOf(write), timeMillis, () -> execute(write, Optional.of(claim), index));
       case KvCommand.ClaimedRead(var read, var claim) -> KvResult.CODEC.encode(read(read, Optional.of(claim)));
-      case KvCommand.Refuse(var write, var refusal) -> once(write, timeMillis, () -> votes.isPrepared(write.stamp()) ? new KvResult.TryLater() : refusal);
-      case VoteCommand vote -> {
-        if (vote instanceof VoteCommand.Prepare prepare) {
-          used.add(prepare.batch().firstKey());
-        }
-        yield Vote.Reply.CODEC.encode(votes.apply(vote));
-      }
+      case KvCommand.Partial partial -> applyPartial(partial, OptionalInt.empty(), timeMillis);
+      case KvCommand.WithChecksum(var checksum, var partial) -> applyPartial(partial, OptionalInt.of(checksum), timeMillis);
+      case VoteCommand vote -> Vote.Reply.CODEC.encode(votes.apply(vote));
       case KvCommand.CheckDeadlines _ -> {
         if (nextReportMillis() < timeMillis) {
           reportedMillis = timeMillis;
@@ -213,6 +213,21 @@ public final class KvStateMachine implements StateMachine {
     };
   }
 
+  private byte[] applyPartial(KvCommand.Partial command, OptionalInt checksum, long timeMillis) {
+    return switch (command) {
+      case KvCommand.Refuse(var write, var refusal) ->
+          once(write, checksum, timeMillis, () -> votes.isPrepared(write.stamp()) ? new KvResult.TryLater() : refusal);
+      case VoteCommand.Prepare prepare -> {
+        used.add(prepare.batch().firstKey());
+        yield Vote.Reply.CODEC.encode(votes.apply(prepare, checksum));
+      }
+    };
+  }
+
+  private OptionalInt checksumOf(WriteCommand command) {
+    return level >= KeptReply.LEVEL ? OptionalInt.of(WriteChecksum.of(command.write())) : OptionalInt.empty();
+  }
+
   private BackupState backupState() {
     BackupState.Contents contents = new BackupState.Contents(store.records.store().count(), store.leases.byId().size(),
         store.keyLocks.hasLockedWrites(), votes.hasOverdueWrites(), store.ranges.isMoving(), !store.cacheHolds.isEmpty());
@@ -221,13 +236,14 @@ public final class KvStateMachine implements StateMachine {
   }
 
   /** Only the group that serves the first key decides about a write. That group has the sessions of all groups that served the key before. */
-  private byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> decide) {
+  private byte[] once(WriteCommand command, OptionalInt checksum, long timeMillis, Supplier<KvResult> decide) {
     List<Key> keys = command.write().keys();
     if (keys.isEmpty()) {
       return KvResult.CODEC.encode(new Invalid("a batch must have at least one check or operation"));
     }
     Ownership ownership = store.ranges.of(keys.getFirst().utf8());
-    return ownership.isServed() ? sessions.once(command, timeMillis, decide) : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
+    return ownership.isServed() ? sessions.once(command, checksum, timeMillis, decide)
+        : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
   }
 
   /** The session stores a failure like any reply. Otherwise a delayed copy of the write could be applied after its client was told that it failed. */

@@ -84,7 +84,7 @@ public final class ReplayedStore implements AutoCloseable {
             new Vote.Yes(trial.findings(request.positions())), request.batch().keys().stream().distinct().toList()));
         case Votes.Committed(var part, var parts, var reply, _) ->
             open.add(new OpenVote(part, parts, new Vote.Committed(reply), List.of()));
-        case Votes.Closed _ -> { }
+        case Votes.Closed _, Votes.ChecksumOfPart _ -> { }
       }
     }
     return open;

@@ -51,7 +51,7 @@ final class Session {
     return latestSequence;
   }
 
-  /** The stored replies by sequence number. Do not change the map. */
+  /** The stored replies by sequence number, each as a {@code KeptReply}. Do not change the map. */
   SortedMap<Long, byte[]> replies() {
     return replies;
   }

@@ -1,6 +1,8 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.kv.CopyPage;
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply.SequenceSuperseded;
 import io.flotilla.kv.KvResult;
@@ -12,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -32,9 +35,10 @@ final class Sessions {
   /**
    * Returns the stored reply if the command was applied before. Otherwise applies it.
    *
+   * @param checksum of the whole write. Empty below level 8, and if the group has only a part of the write
    * @param apply applies the command and returns its result. Only an answer is stored, because the client repeats the command after any other result
    */
-  byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> apply) {
+  byte[] once(WriteCommand command, OptionalInt checksum, long timeMillis, Supplier<KvResult> apply) {
     forget(timeMillis - command.bounds().sessionTimeoutMillis(), 0);
     long sequence = command.stamp().sequence();
     Session session = byLastUse.get(command.stamp().sessionId());
@@ -52,11 +56,18 @@ final class Sessions {
       KvResult result = apply.get();
       answer = KvResult.CODEC.encode(result);
       if (result instanceof KvAnswer) {
-        session.keep(sequence, answer);
+        session.keep(sequence, KeptReply.of(checksum, answer));
       }
+    } else {
+      answer = repeat(answer, checksum);
     }
     sizeBytes += session.sizeBytes();
     return answer;
+  }
+
+  /** Another write must not get the stored reply. Otherwise its client would take it for applied. */
+  private static byte[] repeat(byte[] kept, OptionalInt checksum) {
+    return KeptReply.isOfOtherRequest(kept, checksum) ? KvResult.CODEC.encode(GroupReplies.STAMP_REUSED) : KeptReply.replyOf(kept);
   }
 
   private void use(Session session, long timeMillis) {
@@ -65,13 +76,13 @@ final class Sessions {
   }
 
   /** What {@link #once} would answer without applying the command. */
-  Optional<KvResult> replyTo(SessionStamp stamp) {
+  Optional<KvResult> replyTo(SessionStamp stamp, OptionalInt checksum) {
     Session session = byLastUse.getOrDefault(stamp.sessionId(), new Session(stamp.sessionId()));
     byte[] stored = session.replies().get(stamp.sequence());
     if (stored == null) {
       return stamp.sequence() < session.firstOutstanding() ? Optional.of(new SequenceSuperseded(session.latestSequence())) : Optional.empty();
     }
-    return Optional.of(KvResult.CODEC.decodeTrusted(stored));
+    return Optional.of(KvResult.CODEC.decodeTrusted(repeat(stored, checksum)));
   }
 
   /** Adds a session as the most recently used one. */

@@ -1,5 +1,7 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.client.KeptReply;
+import io.flotilla.codec.Since;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvReply;
@@ -18,8 +20,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -58,6 +63,10 @@ final class Votes {
 
   record Closed(Part part) implements Stored {}
 
+  /** The checksum of the whole write of a prepared part. */
+  @Since(KeptReply.LEVEL)
+  record ChecksumOfPart(Part part, int checksum) implements Stored {}
+
   private final Store store;
   private final Sessions sessions;
   private final long generation;
@@ -65,6 +74,7 @@ final class Votes {
   private final LinkedHashMap<Part, Prepared> prepared = new LinkedHashMap<>();
   private final LinkedHashMap<Part, Committed> committed = new LinkedHashMap<>();
   private final NavigableSet<Part> closed = new TreeSet<>();
+  private final SortedMap<Part, Integer> checksums = new TreeMap<>();
   private long openBytes;
 
   Votes(Store store, Sessions sessions, long generation) {
@@ -74,10 +84,16 @@ final class Votes {
   }
 
   Vote.Reply apply(VoteCommand command) {
+    return apply(command, OptionalInt.empty());
+  }
+
+  /** {@code checksum} is that of the whole write of a {@code Prepare}, if its coordinator has sent it. */
+  Vote.Reply apply(VoteCommand command, OptionalInt checksum) {
     return replyWith(switch (command) {
-      case VoteCommand.Prepare prepare -> voteOf(prepare.part()).orElseGet(() -> onPrepare(prepare));
+      case VoteCommand.Prepare prepare -> voteOf(prepare.part()).orElseGet(() -> onPrepare(prepare, checksum));
       case VoteCommand.Commit(var part, var reply) -> {
-        unlock(part).ifPresent(vote -> commit(vote, reply));
+        OptionalInt ofWrite = checksums.containsKey(part) ? OptionalInt.of(checksums.get(part)) : OptionalInt.empty();
+        unlock(part).ifPresent(vote -> commit(vote, ofWrite, reply));
         yield recover(part);
       }
       case VoteCommand.Abort(var part, var retries) -> {
@@ -108,11 +124,11 @@ final class Votes {
     return closed.contains(part) || part.deadlineMillis() < nowMillis() || part.generation() != generation ? Optional.of(CLOSED) : Optional.empty();
   }
 
-  private Vote onPrepare(VoteCommand.Prepare request) {
+  private Vote onPrepare(VoteCommand.Prepare request, OptionalInt checksum) {
     BatchRun run = store.newRun(request.write().bounds().maxValueBytes(), Optional.of(request.write().stamp()));
     Set<LeaseId> leases = run.leasesOf(request.batch());
     Footprint footprint = Footprint.of(request.batch(), leases);
-    Optional<KvResult> refusal = sessions.replyTo(request.write().stamp()).or(() -> refusalOf(request.batch(), leases))
+    Optional<KvResult> refusal = sessions.replyTo(request.write().stamp(), checksum).or(() -> refusalOf(request.batch(), leases))
         .or(() -> store.keyLocks.admitOrReserve(request.claim(), footprint, true));
     if (refusal.isPresent()) {
       closed.add(request.part());
@@ -120,6 +136,7 @@ final class Votes {
     }
     BatchRun.Trial trial = run.tryOut(request.batch());
     add(new Prepared(request, footprint.withLeasesOf(trial), trial, nowMillis()));
+    checksum.ifPresent(ofWrite -> checksums.put(request.part(), ofWrite));
     return voteOf(request.part()).orElseThrow();
   }
 
@@ -134,17 +151,18 @@ final class Votes {
 
   private Optional<Prepared> unlock(Part part) {
     Optional<Prepared> vote = Optional.ofNullable(prepared.remove(part));
+    checksums.remove(part);
     store.keyLocks.unlock(part.transaction());
     openBytes -= vote.map(Prepared::sizeBytes).orElse(0L);
     return vote;
   }
 
-  private void commit(Prepared vote, KvReply reply) {
+  private void commit(Prepared vote, OptionalInt checksum, KvReply reply) {
     VoteCommand.Prepare request = vote.request;
     if (reply instanceof KvReply.BatchApplied applied) {
       store.apply(applied.checksHeld() ? vote.trial.then() : vote.trial.otherwise().orElseThrow(), request.part().transaction(), request.write().bounds());
     }
-    sessions.once(request.write(), nowMillis(), () -> reply);
+    sessions.once(request.write(), checksum, nowMillis(), () -> reply);
     store.keyLocks.onAnswered(request.claim(), vote.footprint, reply);
     add(new Committed(request.part(), request.parts(), reply, nowMillis()));
   }
@@ -176,6 +194,7 @@ final class Votes {
         openBytes += vote.sizeBytes();
       }
       case Closed vote -> closed.add(vote.part);
+      case ChecksumOfPart(var part, var checksum) -> checksums.put(part, checksum);
     }
   }
 
@@ -244,6 +263,7 @@ final class Votes {
     List<Stored> all = new ArrayList<>(prepared.values());
     all.addAll(committed.values());
     closed.forEach(part -> all.add(new Closed(part)));
+    checksums.forEach((part, checksum) -> all.add(new ChecksumOfPart(part, checksum)));
     return all;
   }
 

@@ -17,6 +17,7 @@ import io.flotilla.kv.WriteCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,17 +39,18 @@ public final class Coordinator {
    * Runs two-phase commit, and answers after the first phase.
    *
    * @param transaction must be new in each attempt
+   * @param checksum of the write, if another write may have the same stamp
    * @return a reply, or a reason to repeat the write with the same stamp. A no vote does not prove that the write failed, because a forgotten
    *     committed part also votes no. The next attempt then finds the stored reply in the session
    */
-  public CompletionStage<KvResult> commit(UUID transaction, WriteCommand write, List<Share> shares, Claim claim) {
+  public CompletionStage<KvResult> commit(UUID transaction, WriteCommand write, OptionalInt checksum, List<Share> shares, Claim claim) {
     return Asks.gather(shares.stream().map(share -> votes.newPart(transaction, share.group()))).thenCompose(known -> {
       List<Part> parts = known.stream().flatMap(Optional::stream).toList();
       if (parts.size() < shares.size()) {
         return CompletableFuture.completedFuture(NO_LEADER);
       }
       return Asks.gather(IntStream.range(0, parts.size()).mapToObj(i -> votes.prepare(
-          new VoteCommand.Prepare(parts.get(i), parts, claim, write.with(shares.get(i).batch()), shares.get(i).positions()))))
+          new VoteCommand.Prepare(parts.get(i), parts, claim, write.with(shares.get(i).batch()), shares.get(i).positions()), checksum)))
           .thenCompose(all -> finish(parts, all));
     });
   }

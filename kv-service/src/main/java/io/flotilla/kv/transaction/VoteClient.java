@@ -14,6 +14,7 @@ import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.Part;
+import io.flotilla.kv.PartialWrites;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -66,18 +68,18 @@ final class VoteClient {
   }
 
   /** A {@code Prepare} that was certainly not applied counts as a no, because it is never sent again. */
-  CompletionStage<Optional<Vote>> prepare(VoteCommand.Prepare prepare) {
+  CompletionStage<Optional<Vote>> prepare(VoteCommand.Prepare prepare, OptionalInt checksum) {
     Part part = prepare.part();
     GroupRequest.Kind kind = prepare.batch().onlyReads() ? GroupRequest.Kind.RECLAIMING_COMMAND : GroupRequest.Kind.COMMAND;
-    GroupRequest request = new GroupRequest(part.group(), kind, KvCommand.CODEC.encode(prepare), limit, false);
-    return groups.send(request).thenCompose(reply -> {
+    Function<byte[], GroupRequest> requestOf = payload -> new GroupRequest(part.group(), kind, payload, limit, false);
+    return PartialWrites.send(prepare, checksum, requestOf.andThen(groups::send)).thenCompose(reply -> {
       if (GroupReplies.needsUpgrade(reply)) {
         return settleRefused(part);
       }
       Optional<Vote> vote = voteOf(part, onReply(part.group(), reply));
       boolean mayBeApplied = reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown;
-      return CompletableFuture.completedFuture(
-          vote.isPresent() || mayBeApplied ? vote : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply))));
+      return CompletableFuture.completedFuture(vote.isPresent() || mayBeApplied ? vote
+          : Optional.of(new Vote.No(GroupReplies.resultOf(requestOf.apply(KvCommand.CODEC.encode(prepare)), reply))));
     });
   }
 

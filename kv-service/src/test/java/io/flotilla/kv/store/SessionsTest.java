@@ -8,11 +8,20 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvReply.ConditionFailed;
 import io.flotilla.kv.KvReply.SequenceSuperseded;
 import io.flotilla.kv.KvReply.Written;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Append;
 import io.flotilla.kv.KvRequest.Condition;
+import io.flotilla.kv.KvResult;
+import io.flotilla.kv.RowMutated;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.kv.row.Family;
+import io.flotilla.kv.row.Mutation;
+import io.flotilla.kv.row.TableRules;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +44,44 @@ class SessionsTest {
     machine.put("a", "1");
     assertThat(machine.apply(SESSION, 0, 0, putOf("a", "1", new Condition.VersionIs(1)))).isEqualTo(failed)
         .isEqualTo(new ConditionFailed(0, 0, 0));
+  }
+
+  @Test
+  void anotherWriteWithAUsedStampIsRefusedEvenAfterASnapshot() throws IOException {
+    List<KvRequest.Write> writes = List.of(putOf("a", "b1", Condition.ALWAYS), putOf("ab", "1", Condition.ALWAYS),
+        putOf("a", "b2", Condition.ALWAYS), putOf("a", "b1", new Condition.Absent()), letter(),
+        new KvRequest.Delete(Key.of("a"), Condition.ALWAYS), new KvRequest.Batch(List.of(letter())),
+        increment("r", 1), increment("s", 1));
+    for (KvRequest.Write first : writes) {
+      Machine group = new Machine();
+      group.machine.useLevel(8);
+      KvResult reply = group.ask(stamped(first));
+      group.restore(group.snapshot());
+      for (KvRequest.Write second : writes) {
+        if (second.equals(first)) {
+          assertThat(group.ask(stamped(second))).isEqualTo(reply);
+        } else {
+          assertThat(group.ask(stamped(second))).isInstanceOf(KvReply.Conflict.class);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aRetryMayHaveOtherLimitsAndAnotherTime() {
+    machine.machine.useLevel(8);
+    KvResult first = machine.ask(stamped(increment("r", 1)));
+    WriteCommand retry = new WriteCommand(new SessionStamp(SESSION, 0), 0, Machine.BOUNDS.withHistory(7), increment("r", 2));
+    assertThat(machine.ask(retry)).isInstanceOf(RowMutated.class).isEqualTo(first);
+  }
+
+  @Test
+  void aWriteFromBeforeLevel8HasNoChecksum() {
+    machine.machine.useLevel(7);
+    KvResult first = machine.ask(stamped(letter()));
+    assertThat(machine.ask(stamped(putOf("b", "", Condition.ALWAYS)))).as("old logs are replayed").isEqualTo(first);
+    machine.machine.useLevel(8);
+    assertThat(machine.ask(stamped(letter()))).isEqualTo(first);
   }
 
   @Test
@@ -122,6 +169,15 @@ class SessionsTest {
 
   private KvReply append(UUID session, WriteCommand.Bounds bounds) {
     return machine.apply(new WriteCommand(new SessionStamp(session, 0), 0, bounds, letter()));
+  }
+
+  private static WriteCommand stamped(KvRequest.Write write) {
+    return new WriteCommand(new SessionStamp(SESSION, 0), 0, Machine.BOUNDS, write);
+  }
+
+  private static KvRequest.Write increment(String row, long nowMicros) {
+    TableRules rules = new TableRules(new TreeMap<>(Map.of("f", Family.keeping(1))), nowMicros);
+    return new KvRequest.MutateRow("t", row, Mutation.of(Mutation.increment("f:n", 1)), rules);
   }
 
   private static Append letter() {

@@ -73,6 +73,11 @@ public final class Scheduler {
       draft.change(submitted);
     }
     JobRecord job = draft.jobs().findRequest(submit.requestId()).orElseThrow();
+    if (!job.spec().equals(submit.spec()) && !job.spec().equals(submit.spec().inBrief())) {
+      draft.effect(new SchedulerEffect.Reply(submit.client(), new JobReply.Conflict(
+          "the session has used this sequence number for another job; submit this one with a higher number")));
+      return;
+    }
     draft.waiting.add(new Waiting.Submission(submit.client(), job.number(), draft.now.millis()));
   }
 

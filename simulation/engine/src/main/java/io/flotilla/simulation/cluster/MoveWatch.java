@@ -77,7 +77,8 @@ public final class MoveWatch {
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
           case KvCommand.ClaimedWrite(var write, _) -> checkRevision(write, KvResult.CODEC.decodeTrusted(result));
           case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
-          case KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
+          case KvCommand.WithChecksum(_, VoteCommand.Prepare vote) -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
+          case KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.WithChecksum _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
               BackupCommand _, RestoreCommand _, CacheHold.Take _, CacheHold.Release _, KvCommand.ChangeMeters _ -> { }
         }
         return result;

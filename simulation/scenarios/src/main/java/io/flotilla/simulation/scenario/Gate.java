@@ -26,7 +26,13 @@ public final class Gate implements GroupClient {
 
   public static Predicate<GroupRequest> commands(Class<? extends KvCommand> type) {
     return request -> (request.kind() == GroupRequest.Kind.COMMAND || request.kind() == GroupRequest.Kind.RECLAIMING_COMMAND)
-        && GroupKinds.isKv(request.groupId()) && type.isInstance(KvCommand.CODEC.decodeTrusted(request.payload()));
+        && GroupKinds.isKv(request.groupId()) && type.isInstance(commandOf(request));
+  }
+
+  /** The command without its checksum. */
+  public static KvCommand commandOf(GroupRequest request) {
+    KvCommand command = KvCommand.CODEC.decodeTrusted(request.payload());
+    return command instanceof KvCommand.WithChecksum(_, var partial) ? partial : command;
   }
 
   public void hold(Predicate<GroupRequest> selected) {
@@ -55,7 +61,7 @@ public final class Gate implements GroupClient {
   }
 
   public VoteCommand.Prepare lastPrepare() {
-    return (VoteCommand.Prepare) KvCommand.CODEC.decodeTrusted(prepares.getLast().payload());
+    return (VoteCommand.Prepare) commandOf(prepares.getLast());
   }
 
   @Override

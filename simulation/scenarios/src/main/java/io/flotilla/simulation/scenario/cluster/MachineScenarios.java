@@ -115,6 +115,7 @@ public final class MachineScenarios {
     require(countOf(client("n1").propose(counting, 0, first, LIMIT)) == 1, TallyMachine.LAW, "a repeated stamp has another reply");
     expect(Result.Thrown.class, client("n1").propose(failing, 0, tooEarly, LIMIT));
     countOf(client("n1").propose(counting, 1, TallyMachine.command(30, 0), LIMIT));
+    expect(Result.StampReused.class, client("n1").propose(counting, 1, TallyMachine.command(31, 0), LIMIT));
     expect(Result.Unknown.class, client("n1").propose(counting, 0, first, LIMIT));
     expectCount(30);
   }

@@ -90,7 +90,7 @@ final class HotAccounts {
     if (!TransactionStory.PREPARES.test(request)) {
       return request;
     }
-    VoteCommand.Prepare prepare = (VoteCommand.Prepare) KvCommand.CODEC.decodeTrusted(request.payload());
+    VoteCommand.Prepare prepare = (VoteCommand.Prepare) Gate.commandOf(request);
     UUID owner = prepare.claim().owner();
     long ageNanos = story.world.nowNanos() - startedNanos.computeIfAbsent(owner, _ -> story.world.nowNanos());
     Claim exact = new Claim(owner, Duration.ofNanos(ageNanos).toMillis(), false);

@@ -70,7 +70,8 @@ public final class TransactionScenarios {
         TransactionStory.of("TX13", "LateAbortChangesNothing", 3, TransactionScenarios::lateAbort),
         TransactionStory.of("TX14", "NewLeaseExistsWithTheAnswer", 3, TransactionScenarios::newLease),
         TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup),
-        TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite));
+        TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite),
+        TransactionStory.of("TX17", "StampBelongsToOneWrite", 3, TransactionScenarios::reusedStamp));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
@@ -186,8 +187,45 @@ public final class TransactionScenarios {
     story.expectReply(story.other().execute(early, STAMP), KvReply.SequenceSuperseded.class);
   }
 
-  private static void expectSameAnswer(TransactionStory story, Batch batch, SessionStamp stamp, KvReply first) {
-    KvReply second = story.await(story.other().execute(batch, stamp));
+  /** The first batch is prepared across a restart from snapshots. Its retries find its keys in two groups, and then in one. */
+  private static void reusedStamp(TransactionStory story) {
+    Batch first = new Batch(List.of(put(A + "first", Lifetime.PERMANENT), put(B + "first", Lifetime.PERMANENT)));
+    story.gate.hold(COMMITS);
+    KvReply applied = story.await(story.gated.execute(first, STAMP));
+    IntStream.range(0, 60).forEach(i -> story.other().put((i % 2 == 0 ? A : B) + "filler", new byte[1_000]));
+    story.shards.advance(200);
+    story.world.nodes().forEach(Node::crash);
+    story.world.nodes().forEach(Node::start);
+    story.settle();
+    expectOnlyRetry(story, first, applied);
+
+    story.cluster.expectDone(ShardStory.LIMIT, () -> story.move(B, "g1"));
+    story.shards.expect(() -> !story.shards.isMoving(), "the move does not end");
+    expectOnlyRetry(story, first, applied);
+
+    SessionStamp next = new SessionStamp(STAMP.sessionId(), 1);
+    KvReply written = story.await(story.other().execute(put(B + "single", Lifetime.PERMANENT), next));
+    story.cluster.expectDone(ShardStory.LIMIT, () -> story.move(B, "g2"));
+    story.shards.expect(() -> !story.shards.isMoving(), "the move does not end");
+    expectSameAnswer(story, put(B + "single", Lifetime.PERMANENT), next, written);
+    expectRefused(story, put(B + "other", Lifetime.PERMANENT), next);
+  }
+
+  private static void expectOnlyRetry(TransactionStory story, Batch first, KvReply applied) {
+    expectSameAnswer(story, first, STAMP, applied);
+    expectRefused(story, put(A + "other", Lifetime.PERMANENT), STAMP);
+    expectRefused(story, new Batch(List.of(put(A + "first", Lifetime.PERMANENT), put(B + "other", Lifetime.PERMANENT))), STAMP);
+    Check acrossShards = new Check.RangeIs(new KeyRange("00", "03"), 0, 0);
+    expectRefused(story, Batch.when(acrossShards).then(put(A + "other", Lifetime.PERMANENT)), STAMP);
+  }
+
+  private static void expectRefused(TransactionStory story, KvRequest.Write write, SessionStamp used) {
+    KvReply reply = story.await(story.other().execute(write, used));
+    require(reply instanceof KvReply.Conflict, "Once only", "another write with a used stamp gets %s", reply);
+  }
+
+  private static void expectSameAnswer(TransactionStory story, KvRequest.Write write, SessionStamp stamp, KvReply first) {
+    KvReply second = story.await(story.other().execute(write, stamp));
     require(second.equals(first), "Once only", "one copy gets %s, and another %s", first, second);
   }
 
