@@ -92,7 +92,7 @@ components:
           type: string
           description: |
             The absolute path of a folder that does not exist yet, or `kv:PREFIX` if no key begins with PREFIX yet.
-            If the job fails or is cancelled, all keys that begin with PREFIX are deleted.
+            A failed or cancelled job deletes only the keys that it has written.
             Or `table:TABLE/COLUMN` for a column of an existing table, in which a failed job deletes nothing.
             Or `s3://BUCKET/FOLDER` for a folder without objects in an existing bucket.
         reducers: {type: integer, minimum: 0, maximum: 10000, description: The number of reduce tasks. 0 is a map-only job.}
@@ -109,7 +109,8 @@ components:
           items: {type: string}
           description: Absolute paths or `s3://BUCKET/KEY`, at most 64 MiB together. Each task of a jar or a script gets a copy.
         taskTimeoutSeconds: {type: integer, minimum: 1, maximum: 86400, description: Replaces the setting `task-timeout`.}
-        badRecordAttempts: {type: integer, minimum: 0, maximum: 1000, description: Replaces the setting `bad-record-attempts`.}
+        badRecordAttempts: {type: integer, minimum: 0, maximum: 1000, description: A record is skipped after so many failures on it. By default none is.}
+        encoding: {type: string, examples: [ISO-8859-1], description: The encoding of the input that has no byte order mark. The default is UTF-8.}
     JobList:
       type: object
       required: [jobs]
@@ -138,6 +139,7 @@ components:
         files: {type: array, items: {type: string}}
         taskTimeoutSeconds: {type: integer}
         badRecordAttempts: {type: integer}
+        encoding: {type: string}
         mapOnly: {type: boolean, description: Present if the request asked for 0 reducers.}
         state: {type: string, description: '`planning`, `running`, `succeeded`, `failed` or `cancelled`.'}
         coordinator: {type: string, description: The node that coordinates jobs now.}

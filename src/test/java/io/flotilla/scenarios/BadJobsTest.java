@@ -51,7 +51,7 @@ class BadJobsTest {
     text = Files.write(folder.resolve("text.txt"), List.of("one", "two", "bad three", "four"));
     cluster = LocalCluster.start(folder.resolve("cluster"), 1, "flotilla.mapreduce.slots=2", "flotilla.mapreduce.worker-timeout=60 s",
         "flotilla.mapreduce.max-record-size=64 KiB", "flotilla.mapreduce.sort-buffer=1 MiB", "flotilla.mapreduce.child.heap=32 MiB",
-        "flotilla.mapreduce.bad-record-attempts=0", "flotilla.mapreduce.max-attempts=2");
+        "flotilla.mapreduce.max-attempts=2");
     pid = cluster.pid("n1");
     Await.until("jobs have a coordinator", () -> cluster.get("n1", "/v1/mapreduce/jobs").statusCode() == 200);
   }
@@ -177,10 +177,15 @@ class BadJobsTest {
   void bytesThatAreNotUtf8() throws IOException {
     Path file = folder.resolve("latin1.txt");
     Files.write(file, "caf\u00e9 noir\nplain\n".getBytes(StandardCharsets.ISO_8859_1));
-    JobRun run = JobRun.submit(cluster, builtIn("wordcount", file));
-    JsonNode job = run.awaitSuccess();
-    assertThat(run.output()).containsExactly("caf\t1", "noir\t1", "plain\t1");
-    assertThat(job.path("counters").path("malformed.records").asLong()).isEqualTo(1);
+    JobRun.submit(cluster, builtIn("wordcount", file)).awaitFailure("byte 0 of " + file, "--encoding");
+    assertRefused(builtIn("wordcount", file).put("encoding", "UTF-16LE"), 400, "extends ASCII");
+
+    JobRun run = JobRun.submit(cluster, builtIn("wordcount", file).put("encoding", "latin1"));
+    run.awaitSuccess();
+    assertThat(run.output()).containsExactly("caf\u00e9\t1", "noir\t1", "plain\t1");
+
+    JsonNode sorted = JobRun.submit(cluster, builtIn("sort", file)).awaitSuccess();
+    assertThat(sorted.path("counters").path("malformed.records").asLong()).isEqualTo(1);
   }
 
   @Test

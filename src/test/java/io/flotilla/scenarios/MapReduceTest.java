@@ -65,7 +65,7 @@ class MapReduceTest {
     cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.mapreduce.slots=1", "flotilla.mapreduce.worker-timeout=10 s",
         "flotilla.mapreduce.adoption-time=5 s", "flotilla.mapreduce.backup.after=1 h", "flotilla.mapreduce.split-size.min=64 KiB",
         "flotilla.mapreduce.split-size.max=128 KiB", "flotilla.mapreduce.sort-buffer=16 MiB", "flotilla.mapreduce.max-record-size=4 MiB",
-        "flotilla.mapreduce.child.heap=128 MiB", "flotilla.mapreduce.max-attempts=1000", "flotilla.mapreduce.bad-record-attempts=0");
+        "flotilla.mapreduce.child.heap=128 MiB", "flotilla.mapreduce.max-attempts=1000");
   }
 
   @AfterAll

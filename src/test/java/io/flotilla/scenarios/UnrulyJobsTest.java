@@ -80,7 +80,7 @@ class UnrulyJobsTest {
   void aSkippedKeyCountsWithAllItsValues() throws Exception {
     Cli.Result result = Cli.run(folder, "mr", "run", Unruly.class.getName(), "--jar", jar.toString(), "--reducers", "1",
         "--input", write("poison\npoison\na\nb\nc\n"), "--output", newPath().toString(), "--endpoint", cluster.url("n1").toString(),
-        "--data", "cluster");
+        "--data", "cluster", "--bad-record-attempts", "2");
     assertThat(result.status()).as(result.toString()).isZero();
     assertThat(result.out()).contains("2 bad records");
     assertThat(result.err()).contains("warning", "2 bad records");
@@ -182,7 +182,7 @@ class UnrulyJobsTest {
   private ObjectNode job(Map<String, Integer> params, int reducers, String... files) throws IOException {
     Map<String, String> texts = new TreeMap<>();
     params.forEach((name, number) -> texts.put(name, number.toString()));
-    return JobRun.job(Unruly.class, jar, newPath(), reducers, texts, write(files));
+    return JobRun.job(Unruly.class, jar, newPath(), reducers, texts, write(files)).put("badRecordAttempts", 2);
   }
 
   /** Returns the glob of the new files. */

@@ -28,6 +28,9 @@ package io.flotilla.codec;
  * <p>Level 7: A stopping node reports that as a condition, and below this level does not answer. The note of a backup
  * replaces one from a clock that was far ahead. S3's continuation tokens begin with a letter. The journal writes new events to segments.
  * The reservation of a waiting request lasts longer as its claim ages.
+ *
+ * <p>Level 8: A session refuses a different write with a used sequence number. A job may name an encoding. A job lists the keys that it
+ * writes, and below this level a failed job deletes none.
  */
 public final class Level {
   /** The level of every group until it is raised. */

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 public final class OldKeys {
   private static final String MAX_SESSIONS = "flotilla.kv.max-sessions";
   private static final String BACKUP_ENABLED = "flotilla.mapreduce.backup.enabled";
-  private static final String MAX_BAD_RECORDS = "flotilla.mapreduce.max-bad-records";
   private static final String SNAPSHOT_CHUNK_SIZE = "flotilla.raft.snapshot-chunk-size";
   private static final String JOURNAL_PLUGIN = "flotilla.raft.journal-plugin";
   private static final String SNAPSHOT_PLUGIN = "flotilla.raft.snapshot-plugin";
@@ -27,17 +26,19 @@ public final class OldKeys {
 
   /** No key for security belongs here. Otherwise an operator would rely on a protection that is off. */
   private static final Set<String> KEYS = Set.of(
-      MAX_SESSIONS, BACKUP_ENABLED, MAX_BAD_RECORDS, SNAPSHOT_CHUNK_SIZE, JOURNAL_PLUGIN, SNAPSHOT_PLUGIN,
+      MAX_SESSIONS, BACKUP_ENABLED, SNAPSHOT_CHUNK_SIZE, JOURNAL_PLUGIN, SNAPSHOT_PLUGIN,
       "flotilla.cluster.registry-poll-interval",
       "flotilla.http.discard-pause",
       "flotilla.http.max-discarded-size",
       "flotilla.http.stop-timeout",
       "flotilla.kv.client.directory-refresh",
       "flotilla.mapreduce.backup.factor",
+      "flotilla.mapreduce.bad-record-attempts",
       "flotilla.mapreduce.child.idle-timeout",
       "flotilla.mapreduce.child.log-size",
       "flotilla.mapreduce.child.logs",
       "flotilla.mapreduce.child.start-timeout",
+      "flotilla.mapreduce.max-bad-records",
       "flotilla.mapreduce.remembered-jobs",
       "flotilla.mapreduce.shuffle.attempts",
       "flotilla.mapreduce.shuffle.buffer",
@@ -144,9 +145,6 @@ public final class OldKeys {
           ? Map.of(CATCH_UP_SIZE, values.size(key, 1 << 10, 1 << 20))
           : Map.of();
       case BACKUP_ENABLED -> values.isOn(key) ? Map.of() : Map.of("flotilla.mapreduce.backup.after", "1 d");
-      case MAX_BAD_RECORDS -> values.integer(key, 0, 100_000) == 0
-          ? Map.of("flotilla.mapreduce.bad-record-attempts", 0)
-          : Map.of();
       case JOURNAL_PLUGIN -> requireOwnPlugin(key, values.anyText(key), "flotilla.persistence.journal");
       case SNAPSHOT_PLUGIN -> requireOwnPlugin(key, values.anyText(key), "flotilla.persistence.snapshot-store");
       default -> Map.of();

@@ -84,6 +84,15 @@ class JobRoutesTest {
   }
 
   @Test
+  void anEncodingNeedsItsOwnLevel() {
+    String fields = "'mapper':'m','encoding':'latin1'";
+    server.jobs.level = JobOptions.ENCODING_LEVEL - 1;
+    assertThat(stream(fields).body()).contains("\"status\":409", "upgrade finish");
+    server.jobs.level = JobOptions.ENCODING_LEVEL;
+    assertThat(stream(fields).body()).contains("\"encoding\":\"latin1\"");
+  }
+
+  @Test
   void optionsNeedAFinishedUpgrade() {
     server.jobs.level = JobOptions.LEVEL - 1;
     assertThat(stream("'mapper':'m'").body()).contains("\"status\":409", "upgrade finish");

@@ -26,7 +26,7 @@ class OldKeysTest {
     List<String> removed =
         OLD_FILE.entrySet().stream().map(entry -> entry.getKey()).filter(key -> !translated.hasPath(key)).toList();
 
-    assertThat(removed).hasSize(46).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
+    assertThat(removed).hasSize(47).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
     assertThat(warnings).singleElement().asString().contains(removed);
     assertThat(NodeSettings.from(NODE.withFallback(OLD_FILE)).self().id()).isEqualTo("n1");
   }
@@ -52,9 +52,7 @@ class OldKeysTest {
       http.pekko.http.server.socket-options.so-send-buffer-size = 1 MiB  | http.send-buffer-size         | 1 MiB
       http.pekko.http.parsing.max-header-value-length = 32k              | http.max-header-value-size    | 32k
       http.pekko.http { server.parsing.max-header-count = 99, parsing.max-header-count = 64 } | http.max-headers | 99
-      mapreduce.backup.enabled = on                                      | mapreduce.backup.after        | 5 s
-      mapreduce.max-bad-records = 0                                      | mapreduce.bad-record-attempts | 0
-      mapreduce.max-bad-records = 7                                      | mapreduce.bad-record-attempts | 2""")
+      mapreduce.backup.enabled = on                                      | mapreduce.backup.after        | 5 s""")
   void oldKeysAreTranslated(String old, String key, String value) {
     assertThat(read(old).config().getString("flotilla." + key)).isEqualTo(value);
   }

@@ -51,7 +51,7 @@ final class JobSummary {
           .formatted(Quantities.count(job.counter(Counters.IGNORED_FILES), "file")));
     }
     if (job.counter(Counters.MALFORMED_RECORDS) > 0) {
-      line(out, "warning", "%s not UTF-8, so words and patterns may be missed; 'iconv' converts other encodings"
+      line(out, "warning", "%s not UTF-8, which the job got as bytes; --encoding converts them"
           .formatted(Quantities.count(job.counter(Counters.MALFORMED_RECORDS), "line is", "lines are")));
     }
     job.slowest().stream().limit(1).forEach(task -> line(out, "slowest", slowest(task)));

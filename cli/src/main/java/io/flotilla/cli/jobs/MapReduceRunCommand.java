@@ -26,7 +26,7 @@ final class MapReduceRunCommand extends SubmitCommand {
   private String jar;
 
   @Option(names = "--bad-record-attempts", paramLabel = "N",
-      description = "skip a record after N failures on it; 0: never (default: set in the cluster's configuration)")
+      description = "skip a record after N failures on it, and leave it out of the output (default: 0, which skips none)")
   private Integer badRecordAttempts;
 
   @Override

@@ -55,6 +55,11 @@ abstract class SubmitCommand implements Callable<Integer> {
           + "or table:TABLE/COLUMN for a column")
   private String output;
 
+  @Option(names = "--encoding", paramLabel = "NAME",
+      description = "encoding of the input, such as ISO-8859-1, windows-1252 or Shift_JIS. The job gets it as UTF-8. "
+          + "A byte order mark takes precedence (default: UTF-8)")
+  private String encoding;
+
   @Option(names = "--reducers", paramLabel = "R",
       description = "number of reduce tasks, each of which writes one output file; 0: map tasks write the output, unsorted "
           + "(default: set in the cluster's configuration)")
@@ -112,6 +117,9 @@ abstract class SubmitCommand implements Callable<Integer> {
     ArrayNode globs = submission.putArray("input");
     input.forEach(glob -> globs.add(absoluteGlob(glob)));
     submission.put("output", isInStore(output) ? output : absolute("--output", output).toString());
+    if (encoding != null) {
+      submission.put("encoding", encoding);
+    }
     if (reducers != null) {
       submission.put("reducers", within("--reducers", reducers, 0, JobSpec.MAX_REDUCERS));
     }

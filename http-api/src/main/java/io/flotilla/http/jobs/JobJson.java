@@ -22,10 +22,10 @@ record JobJson(String id, @JsonUnwrapped JobSpec spec, @JsonUnwrapped Options op
   /** Only those that the request has given. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Options(Optional<String> mapper, Optional<String> reducer, Optional<String> combiner, List<String> files,
-      Optional<Long> taskTimeoutSeconds, Optional<Integer> badRecordAttempts, Optional<Boolean> mapOnly) {
+      Optional<Long> taskTimeoutSeconds, Optional<Integer> badRecordAttempts, Optional<String> encoding, Optional<Boolean> mapOnly) {
     static Options of(JobOptions given) {
       return new Options(given.mapper(), given.reducer(), given.combiner(), given.files(), given.taskTimeout().map(Duration::toSeconds),
-          given.badRecordAttempts(), given.isMapOnly() ? Optional.of(true) : Optional.empty());
+          given.badRecordAttempts(), given.encoding(), given.isMapOnly() ? Optional.of(true) : Optional.empty());
     }
   }
 

@@ -25,7 +25,7 @@ public final class JobParser {
   public static JobSpec parse(byte[] body) {
     JsonFields document = JsonFields.of("", Json.parse(body));
     document.checkNames(List.of("job", "input", "output", "reducers", "params", "jar"),
-        List.of("mapper", "reducer", "combiner", "files", "taskTimeoutSeconds", "badRecordAttempts"));
+        List.of("mapper", "reducer", "combiner", "files", "taskTimeoutSeconds", "badRecordAttempts", "encoding"));
     String name = name(document);
     boolean isStreaming = name.equals(JobOptions.STREAM) && !document.has("jar");
     return new JobSpec(
@@ -56,7 +56,7 @@ public final class JobParser {
     }
     return new JobOptions(mapper, command(document, "reducer"), command(document, "combiner"), sideFiles(document),
         number(document, "taskTimeoutSeconds", 1, JobOptions.MAX_TIMEOUT_SECONDS).map(Duration::ofSeconds),
-        number(document, "badRecordAttempts", 0, JobOptions.MAX_ATTEMPTS), isMapOnly);
+        number(document, "badRecordAttempts", 0, JobOptions.MAX_ATTEMPTS), document.optionalString("encoding"), isMapOnly);
   }
 
   private static void refuseAny(JsonFields document, String why, String... names) {

@@ -8,7 +8,6 @@ import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.mapreduce.job.JobClient;
-import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,9 +49,9 @@ public final class JobRoutes {
     return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
       JobSpec spec = JobParser.parse(body);
       JobAccess.checkJob(call.caller(), spec, folders);
-      if (!spec.options().equals(JobOptions.NONE) && level.getAsInt() < JobOptions.LEVEL) {
-        throw Problem.of(Problem.Kind.CONFLICT, JobOptions.NEED_UPGRADE).refused();
-      }
+      spec.options().obstacleAt(level.getAsInt()).ifPresent(obstacle -> {
+        throw Problem.of(Problem.Kind.CONFLICT, obstacle).refused();
+      });
       return jobs.submit(spec, requestId).thenApply(JobAnswers::of);
     });
   }

@@ -8,14 +8,17 @@ package io.flotilla.mapreduce.api;
 public sealed interface InputFormat<K1, V1> {
   /**
    * Each line is a record. The key is the offset of its first byte in the text. The value is the line without its end, which is LF, CR LF or CR.
-   * Malformed UTF-8 becomes U+FFFD, and {@link io.flotilla.mapreduce.job.Counters#MALFORMED_RECORDS} counts such lines.
+   * The job fails at a line that is not valid UTF-8, or not valid in the job's encoding if it names one.
    *
    * <p>Files in UTF-8 may be cut anywhere, and a line belongs to the split in which it begins. Files in gzip, bzip2, xz or zstd, and UTF-16 or
    * UTF-32 with a byte order mark, are decoded, and each is read by one task. Archives are refused.
    */
   record Lines() implements InputFormat<Long, String> {}
 
-  /** Like {@link Lines}, but the value is the line's bytes. Malformed UTF-8 is counted, and stays as it is. */
+  /**
+   * Like {@link Lines}, but the value is the line's bytes, converted to UTF-8 if the job names an encoding. Malformed UTF-8 is counted and stays
+   * as it is, unless the job {@link Job#decodesText}.
+   */
   record RawLines() implements InputFormat<Long, Bytes> {}
 
   /**

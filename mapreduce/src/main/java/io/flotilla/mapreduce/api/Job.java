@@ -25,6 +25,11 @@ public interface Job<K1, V1, K2, V2, K3, V3> {
   /** Defines the records of the input. */
   InputFormat<K1, V1> input();
 
+  /** Whether the mapper takes {@link InputFormat#rawLines} for UTF-8. The job then fails at a line that is not, as with {@code lines()}. */
+  default boolean decodesText() {
+    return false;
+  }
+
   /** Creates a mapper for one task. */
   Mapper<K1, V1, K2, V2> mapper();
 

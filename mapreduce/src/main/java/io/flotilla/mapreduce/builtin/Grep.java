@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Finds the lines that match a regular expression (§2.3 of the paper). Writes {@code file:byteoffset<TAB>line}, where the line has the same
- * bytes as in the file. The expression sees malformed UTF-8 as U+FFFD. An accent matches whether it is a part of its letter or a combining mark.
+ * Finds the lines that match a regular expression (§2.3 of the paper). Writes {@code file:byteoffset<TAB>line}.
+ * An accent matches whether it is a part of its letter or a combining mark.
  */
 public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes> {
   private static final String PATTERN = "pattern";
@@ -43,6 +43,11 @@ public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes
   @Override
   public InputFormat<Long, Bytes> input() {
     return InputFormat.rawLines();
+  }
+
+  @Override
+  public boolean decodesText() {
+    return true;
   }
 
   @Override

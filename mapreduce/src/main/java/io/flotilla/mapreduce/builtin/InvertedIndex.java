@@ -37,6 +37,11 @@ public final class InvertedIndex implements Job<Long, Bytes, Bytes, byte[], Byte
   }
 
   @Override
+  public boolean decodesText() {
+    return true;
+  }
+
+  @Override
   public Mapper<Long, Bytes, Bytes, byte[]> mapper() {
     return new FirstOfEachFile();
   }

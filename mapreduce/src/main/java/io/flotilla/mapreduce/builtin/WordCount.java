@@ -29,6 +29,11 @@ public final class WordCount implements Job<Long, Bytes, Bytes, Long, Bytes, Lon
   }
 
   @Override
+  public boolean decodesText() {
+    return true;
+  }
+
+  @Override
   public Mapper<Long, Bytes, Bytes, Long> mapper() {
     Words words = new Words();
     return (_, line, context) -> {

@@ -7,7 +7,7 @@ import java.text.Normalizer;
 
 /**
  * Finds the words in a UTF-8 text. A word begins with a Unicode letter, continues with letters and their combining marks, and
- * keeps its case. Works on the bytes, and decodes only what is outside ASCII. Malformed bytes separate words, as U+FFFD would.
+ * keeps its case. Works on the bytes, and decodes only what is outside ASCII.
  */
 final class Words {
   /** Persian and the scripts of India use these two between the letters of a word. */

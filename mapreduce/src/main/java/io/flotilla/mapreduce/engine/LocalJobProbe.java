@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.api.KeyOrder;
 import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.api.RowJob;
+import io.flotilla.mapreduce.io.Decoding;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.UnreadableInputException;
@@ -77,7 +78,7 @@ public final class LocalJobProbe implements JobProbe {
       throws JobRefusedException {
     List<byte[]> keys = new ArrayList<>();
     for (InputRange range : ranges) {
-      try (RecordReader<K1, V1> reader = RecordReader.open(job.input(), List.of(range), settings, store)) {
+      try (RecordReader<K1, V1> reader = RecordReader.open(job.input(), List.of(range), Decoding.of(job, spec), settings, store)) {
         Mapper<K1, V1, K2, V2> mapper = job.mapper();
         SampleContext<K1, V1, K2, V2> context = new SampleContext<>(job.keys(), reader, keys, keys.size() + MAX_KEYS_PER_RANGE);
         for (int i = 0; i < recordsPerRange && reader.next(); i++) {

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.engine;
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
+import io.flotilla.mapreduce.io.Decoding;
 import io.flotilla.mapreduce.io.OversizedRecordException;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.io.UnreadableInputException;
@@ -42,7 +43,8 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
     this.work = work;
     this.control = control;
     this.badRecords = new HashSet<>(work.badRecords());
-    this.reader = RecordReader.open(job.input(), work.split().ranges(), environment.settings(), environment.store());
+    this.reader = RecordReader.open(job.input(), work.split().ranges(), Decoding.of(job, work.spec()), environment.settings(),
+        environment.store());
     this.sink = switch (work) {
       case TaskWork.MapWork map -> new MapOutputCollector<>(job, environment, control, counters, map);
       case TaskWork.MapOnlyWork _ -> new FinalOutput<>(job.mapOnlyOutput(), work, environment);

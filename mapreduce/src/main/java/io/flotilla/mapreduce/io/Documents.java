@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,6 +23,7 @@ final class Documents implements AutoCloseable {
   private final Iterator<InputRange> ranges;
   private final Optional<RecordStore> store;
   private final boolean asText;
+  private final Optional<Charset> encoding;
   private final Path scratch;
   private final int maxRecordBytes;
   private Iterator<RecordStore.Item> items = Collections.emptyIterator();
@@ -37,10 +39,12 @@ final class Documents implements AutoCloseable {
    * @param asText whether documents are decoded by {@link TextStream}. Otherwise they are read as they are stored
    * @param scratch see {@link Decompressors#open}
    */
-  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Path scratch, int maxRecordBytes) {
+  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Optional<Charset> encoding, Path scratch,
+      int maxRecordBytes) {
     this.ranges = ranges.iterator();
     this.store = store;
     this.asText = asText;
+    this.encoding = encoding;
     this.scratch = scratch;
     this.maxRecordBytes = maxRecordBytes;
   }
@@ -70,24 +74,31 @@ final class Documents implements AutoCloseable {
     source = range.path();
     FileChannel channel = FileChannel.open(pathOf(range), StandardOpenOption.READ);
     InputStream in = Channels.newInputStream(channel);
-    file = Optional.of(new StoredBytes(in, range.firstByte(), range.lengthBytes()));
-    boolean canBeCut = TextStream.canBeCut(FileKind.of(in.readNBytes(FileKind.HEAD_BYTES)));
+    file = Optional.of(new StoredBytes(source, in, range.firstByte(), range.lengthBytes()));
+    FileKind kind = FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
     channel.position(StoredBytes.startOf(range.firstByte()));
-    return documentOf(file.get(), canBeCut);
+    return documentOf(file.get(), TextStream.canBeCut(kind), TextStream.hasMark(kind));
   }
 
   private Document open(InputRange.ObjectRange range) throws IOException {
     source = range.object().place().toString();
+    boolean hasMark = encoding.isPresent() && range.firstByte() > 0 && TextStream.hasMark(kindOf(range));
     InputStream in = store().objects().read(range.object(), StoredBytes.startOf(range.firstByte()));
-    file = Optional.of(new StoredBytes(in, range.firstByte(), range.lengthBytes()));
-    return documentOf(file.get(), range.canBeCut());
+    file = Optional.of(new StoredBytes(source, in, range.firstByte(), range.lengthBytes()));
+    return documentOf(file.get(), range.canBeCut(), hasMark);
+  }
+
+  private FileKind kindOf(InputRange.ObjectRange range) throws IOException {
+    try (InputStream in = store().objects().read(range.object(), 0)) {
+      return FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
+    }
   }
 
   /** A file that cannot be cut belongs to its first range as a whole. Its other ranges are empty. */
-  private Document documentOf(StoredBytes stored, boolean canBeCut) throws IOException {
+  private Document documentOf(StoredBytes stored, boolean canBeCut, boolean hasMark) throws IOException {
     long endByte = stored.firstByte() + stored.lengthBytes();
     if (stored.firstByte() > 0) {
-      return new Document(source, canBeCut ? stored : InputStream.nullInputStream(), stored.firstByte() - 1, true, endByte);
+      return new Document(source, canBeCut ? stored : InputStream.nullInputStream(), encodingUnless(hasMark), stored.firstByte() - 1, true, endByte);
     }
     return whole(stored, canBeCut ? endByte : Long.MAX_VALUE);
   }
@@ -122,8 +133,13 @@ final class Documents implements AutoCloseable {
 
   /** The first line begins with its byte order mark, so it belongs to the first range, even if that ends within the mark. */
   private Document whole(InputStream stored, long endByte) throws IOException {
-    TextStream text = asText ? TextStream.of(source, stored, scratch) : new TextStream(stored, 0);
-    return new Document(source, text.bytes(), text.offset(), false, endByte == 0 ? 0 : Math.max(endByte, text.offset() + 1));
+    TextStream text = asText ? TextStream.of(source, stored, scratch) : new TextStream(stored, 0, false);
+    return new Document(source, text.bytes(), encodingUnless(text.hasMark()), text.offset(), false,
+        endByte == 0 ? 0 : Math.max(endByte, text.offset() + 1));
+  }
+
+  private Optional<Charset> encodingUnless(boolean hasMark) {
+    return hasMark ? Optional.empty() : encoding;
   }
 
   private RecordStore store() throws IOException {

@@ -73,6 +73,7 @@ public final class FileJobPlanner implements JobPlanner {
       checkOptions(spec);
       int reducers = reducers(spec, slots);
       JobProbe.Traits traits = probe.traits(spec);
+      Decoding.check(spec, traits);
       outputOf(spec).requireAvailable();
       Leftovers leftovers = new Leftovers();
       List<InputSplit> splits = splits(spec, traits, slots, leftovers);
@@ -124,12 +125,13 @@ public final class FileJobPlanner implements JobPlanner {
     JobOptions options = spec.options();
     // An older node takes options for parameters, and checks no permission for them.
     boolean isUnchecked = options.isStreaming() ? !spec.job().equals(JobOptions.STORED_STREAM) : spec.jar().isEmpty() && !options.files().isEmpty();
-    if (isUnchecked || (!options.equals(JobOptions.NONE) && level.getAsInt() < JobOptions.LEVEL)) {
-      throw new JobRefusedException(JobRefusedException.Reason.CONFLICT, JobOptions.NEED_UPGRADE);
+    Optional<String> obstacle = isUnchecked ? Optional.of(JobOptions.NEED_UPGRADE) : options.obstacleAt(level.getAsInt());
+    if (obstacle.isPresent()) {
+      throw new JobRefusedException(JobRefusedException.Reason.CONFLICT, obstacle.get());
     }
-    if (options.badRecordAttemptsOr(0) > settings.scheduling().maxAttempts()) {
+    if (options.attemptsBeforeSkip() > settings.scheduling().maxAttempts()) {
       throw JobRefusedException.invalid("the attempts for a bad record must be at most flotilla.mapreduce.max-attempts = %d, not %d"
-          .formatted(settings.scheduling().maxAttempts(), options.badRecordAttemptsOr(0)));
+          .formatted(settings.scheduling().maxAttempts(), options.attemptsBeforeSkip()));
     }
   }
 
@@ -204,7 +206,7 @@ public final class FileJobPlanner implements JobPlanner {
   private JobOutput outputOf(JobSpec spec) throws JobRefusedException {
     Optional<String> prefix = RecordStore.prefixOf(spec.output());
     if (prefix.isPresent()) {
-      return new OutputKeys(prefix.get(), requireStore());
+      return new OutputKeys(prefix.get(), requireStore(), level.getAsInt() >= KeyLists.LEVEL);
     }
     Optional<TablePlace> table = TablePlace.of(spec.output());
     if (table.isPresent()) {

@@ -4,10 +4,12 @@ import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.os.Locales;
 import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 /** Finds the files that match globs, and their sizes. {@link GlobPattern} has the syntax. Globs match files, but not folders. */
@@ -83,13 +86,19 @@ final class Globs {
     Predicate<String> pattern = patternOf(glob, glob);
     PathMatcher matcher = path -> pattern.test(path.toString()) && !leftovers.ignores(glob, path.toString());
     Path root = root(glob);
+    PathMatcher mayHideMatches = path -> mayContainMatches(glob, path) && !leftovers.ignores(glob, path.toString());
     SortedMap<String, InputFile> found = new TreeMap<>();
     if (Files.isDirectory(root)) {
-      for (Path path : matches(root, matcher, depth(glob, root))) {
+      for (Path path : matches(root, matcher, mayHideMatches, depth(glob, root))) {
         add(path, found);
       }
     }
     return found;
+  }
+
+  private static boolean mayContainMatches(String glob, Path folder) {
+    Matcher start = GlobPattern.of(glob).matcher(folder + "/");
+    return start.matches() || start.hitEnd();
   }
 
   /** {@code input} is the glob as the user has written it. */
@@ -135,7 +144,7 @@ final class Globs {
     return glob.contains("**") ? Integer.MAX_VALUE : (int) names - root.getNameCount();
   }
 
-  private static List<Path> matches(Path root, PathMatcher matcher, int depth) throws JobRefusedException {
+  private static List<Path> matches(Path root, PathMatcher matcher, PathMatcher mayHideMatches, int depth) throws JobRefusedException {
     List<Path> matches = new ArrayList<>();
     try {
       Files.walkFileTree(root, EnumSet.of(FileVisitOption.FOLLOW_LINKS), depth, new SimpleFileVisitor<>() {
@@ -147,11 +156,14 @@ final class Globs {
           return matches.size() > PlanLimits.MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
         }
 
-        // A folder without permission, or a broken link. If it matches, the later check reports the error.
+        // If a folder without permission or a broken link matches, the later check reports the error.
         @Override
-        public FileVisitResult visitFileFailed(Path file, IOException failure) {
+        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+          boolean hasNothingNew = failure instanceof FileSystemLoopException || failure instanceof NoSuchFileException;
           if (matcher.matches(file)) {
             matches.add(file);
+          } else if (!hasNothingNew && mayHideMatches.matches(file)) {
+            throw failure;
           }
           return FileVisitResult.CONTINUE;
         }

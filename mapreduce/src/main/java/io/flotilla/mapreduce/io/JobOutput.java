@@ -22,6 +22,6 @@ public sealed interface JobOutput permits OutputFolder, OutputKeys, OutputObject
   /** Marks the output as complete. Called when all parts are there. */
   void commit(String jobId) throws IOException;
 
-  /** Removes the whole output, if it belongs to this job. */
+  /** Removes what this job has written, and nothing else. */
   void abort(String jobId) throws IOException;
 }

@@ -2,6 +2,11 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -11,6 +16,8 @@ import java.util.Optional;
 final class LineReader<V> extends RecordReader<Long, V> {
   private final LineValue<V> values;
   private final LineScanner scanner;
+  private final boolean needsText;
+  private Optional<CharsetDecoder> decoder = Optional.empty();
   private long endByte;
   private long malformedRecords;
 
@@ -19,8 +26,9 @@ final class LineReader<V> extends RecordReader<Long, V> {
     V of(byte[] array, int from, int length);
   }
 
-  LineReader(Documents documents, MapReduceSettings settings, LineValue<V> values) {
+  LineReader(Documents documents, MapReduceSettings settings, boolean needsText, LineValue<V> values) {
     super(documents, settings);
+    this.needsText = needsText;
     this.values = values;
     this.scanner = new LineScanner(maxRecordBytes);
   }
@@ -37,11 +45,30 @@ final class LineReader<V> extends RecordReader<Long, V> {
       bytesRead += scanner.offset() - offsetBytes;
       if (!scanner.isTooLong()) {
         key = offsetBytes;
-        value = values.of(scanner.array(), scanner.lineFrom(), scanner.lineLength());
-        malformedRecords += scanner.isUtf8() ? 0 : 1;
+        value = decoder.isPresent() ? converted(decoder.get()) : unchanged();
         return true;
       }
       skipOversized("line");
+    }
+  }
+
+  private V unchanged() throws UnreadableInputException {
+    if (!scanner.isUtf8()) {
+      if (needsText) {
+        throw new UnreadableInputException(source(), offsetBytes, StandardCharsets.UTF_8);
+      }
+      malformedRecords++;
+    }
+    return values.of(scanner.array(), scanner.lineFrom(), scanner.lineLength());
+  }
+
+  private V converted(CharsetDecoder from) throws UnreadableInputException {
+    try {
+      ByteBuffer line = ByteBuffer.wrap(scanner.array(), scanner.lineFrom(), scanner.lineLength());
+      byte[] utf8 = from.decode(line).toString().getBytes(StandardCharsets.UTF_8);
+      return values.of(utf8, 0, utf8.length);
+    } catch (CharacterCodingException _) {
+      throw new UnreadableInputException(source(), offsetBytes, from.charset());
     }
   }
 
@@ -51,6 +78,7 @@ final class LineReader<V> extends RecordReader<Long, V> {
       return false;
     }
     Document opened = next.get();
+    decoder = opened.encoding().map(Charset::newDecoder);
     endByte = opened.endByte();
     scanner.read(opened.bytes(), opened.offset());
     if (opened.beginsMidway()) {

@@ -2,15 +2,16 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.JobRefusedException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
 
 /**
- * All keys of the store with a prefix. While the job runs, the key {@code PREFIX_temporary} holds the job's id. Afterwards only the job's
- * records remain.
+ * Keys of the store with a prefix. While the job runs, the key {@code PREFIX_temporary} holds the job's id.
+ *
+ * @param listsKeys whether the tasks keep {@link KeyLists}. Without them, the keys of a failed job stay
  */
-public record OutputKeys(String prefix, RecordStore store) implements JobOutput {
+public record OutputKeys(String prefix, RecordStore store, boolean listsKeys) implements JobOutput {
+  static final String MARKER = "_temporary";
+
   @Override
   public void requireAvailable() throws JobRefusedException, IOException {
     if (!store.isEmpty(prefix, RecordStore.afterPrefix(prefix))) {
@@ -21,9 +22,15 @@ public record OutputKeys(String prefix, RecordStore store) implements JobOutput 
 
   @Override
   public void prepare(String jobId) throws JobRefusedException, IOException {
-    if (isOurs(jobId)) {
-      return;
+    if (!isOurs(jobId)) {
+      acquire(jobId);
     }
+    if (listsKeys) {
+      new KeyLists(prefix, jobId, store).open();
+    }
+  }
+
+  private void acquire(String jobId) throws JobRefusedException, IOException {
     requireAvailable();
     store.putIfAbsent(marker(), jobId.getBytes(StandardCharsets.UTF_8));
     if (!isOurs(jobId)) {
@@ -35,6 +42,7 @@ public record OutputKeys(String prefix, RecordStore store) implements JobOutput 
   @Override
   public void commit(String jobId) throws IOException {
     if (isOurs(jobId)) {
+      new KeyLists(prefix, jobId, store).close();
       store.delete(marker());
     }
   }
@@ -44,21 +52,12 @@ public record OutputKeys(String prefix, RecordStore store) implements JobOutput 
     if (!isOurs(jobId)) {
       return;
     }
-    try {
-      for (Iterator<RecordStore.Item> items = store.scan(prefix, RecordStore.afterPrefix(prefix)); items.hasNext();) {
-        String key = items.next().key();
-        if (!key.equals(marker())) {
-          store.delete(key);
-        }
-      }
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    new KeyLists(prefix, jobId, store).closeAndDeleteKeys();
     store.delete(marker());   // last, so that an interrupted abort can be repeated
   }
 
   private String marker() {
-    return prefix + "_temporary";
+    return prefix + MARKER;
   }
 
   private boolean isOurs(String jobId) throws IOException {

@@ -46,6 +46,6 @@ public interface RecordOutput<K, V> extends AutoCloseable {
       TablePlace place = TablePlace.of(output).orElseThrow();
       return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis), maxValueBytes);
     }
-    return StoreOutput.toKeys(format, RecordStore.prefixOf(output).orElseThrow(), target, maxValueBytes);
+    return StoreOutput.toKeys(format, new KeyLists(RecordStore.prefixOf(output).orElseThrow(), work.id().task().jobId(), target), maxValueBytes);
   }
 }

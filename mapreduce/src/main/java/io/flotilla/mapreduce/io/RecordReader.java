@@ -33,13 +33,14 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
    *
    * @param store empty if the store cannot be reached. Then records of the store cannot be read
    */
-  public static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, List<InputRange> ranges, MapReduceSettings settings,
-      Optional<RecordStore> store) {
-    Documents documents = new Documents(ranges, store, format.cutsFiles(), Path.of(settings.directory()), settings.maxRecordBytes());
+  public static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, List<InputRange> ranges, Decoding decoding,
+      MapReduceSettings settings, Optional<RecordStore> store) {
+    Documents documents = new Documents(ranges, store, format.cutsFiles(), decoding.encoding(), Path.of(settings.directory()),
+        settings.maxRecordBytes());
     RecordReader<?, ?> reader = switch (format) {
-      case InputFormat.Lines _ -> new LineReader<>(documents, settings,
+      case InputFormat.Lines _ -> new LineReader<>(documents, settings, true,
           (array, from, length) -> new String(array, from, length, StandardCharsets.UTF_8));
-      case InputFormat.RawLines _ -> new LineReader<>(documents, settings, new Bytes()::set);
+      case InputFormat.RawLines _ -> new LineReader<>(documents, settings, decoding.checksRawLines(), new Bytes()::set);
       case InputFormat.WholeFiles _ -> new WholeFileReader(documents, settings);
     };
     @SuppressWarnings("unchecked")   // each format's reader returns the types that the format declares
@@ -102,7 +103,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
     return skippedRecords;
   }
 
-  /** Number of records so far that contain malformed UTF-8. Always 0 for whole files. */
+  /** Number of records so far that contain malformed UTF-8. Always 0, except for raw lines. */
   public long malformedRecords() {
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.io;
 
+import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvLimits;
@@ -27,6 +28,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 
 /** Access to the store for tasks. The methods block. Thread-safe. */
 public final class RecordStore {
@@ -89,10 +91,7 @@ public final class RecordStore {
 
   /** Writes the value, unless the key already has one. */
   public void putIfAbsent(String key, byte[] value) throws IOException {
-    KvReply reply = await(new KvRequest.Put(Key.of(key), value, new KvRequest.Condition.Absent()));
-    if (!(reply instanceof KvReply.Written) && !(reply instanceof KvReply.ConditionFailed)) {
-      throw refused("writing " + key, reply);
-    }
+    finishPut(Key.of(key), startPut(Key.of(key), value));
   }
 
   public void delete(String key) throws IOException {
@@ -102,14 +101,37 @@ public final class RecordStore {
     }
   }
 
-  /** Starts a write. {@link #finishPut} waits for its end. */
+  /** Writes the value only if {@code guard} has the value {@code expected}. Returns whether it has. */
+  boolean putWhile(String guard, byte[] expected, String key, byte[] value) throws IOException {
+    KvReply reply = await(KvRequest.Batch.when(new Check.ValueIs(Key.of(guard), expected))
+        .then(new KvRequest.Put(Key.of(key), value, KvRequest.Condition.ALWAYS)));
+    if (!(reply instanceof KvReply.BatchApplied) && !(reply instanceof KvReply.CheckFailed)) {
+      throw refused("writing " + key, reply);
+    }
+    return reply instanceof KvReply.BatchApplied;
+  }
+
+  /** Deletes the key if its record passes the test, and does not change meanwhile. Returns whether it has. */
+  boolean deleteIf(String key, Predicate<KvReply.Found> test) throws IOException {
+    KvReply reply = await(new KvRequest.Get(Key.of(key), KvRequest.Consistency.LINEARIZABLE));
+    if (reply instanceof KvReply.Found found && test.test(found)) {
+      reply = await(new KvRequest.Delete(Key.of(key), new KvRequest.Condition.RevisionIs(found.revision())));
+    }
+    return switch (reply) {
+      case KvReply.Deleted _ -> true;
+      case KvReply.Found _, KvReply.NotFound _, KvReply.ConditionFailed _ -> false;
+      case KvReply other -> throw refused("deleting " + key, other);
+    };
+  }
+
+  /** Starts to write the value, unless the key already has one. {@link #finishPut} waits for the end. */
   public CompletionStage<KvReply> startPut(Key key, byte[] value) {
-    return client.execute(new KvRequest.Put(key, value, KvRequest.Condition.ALWAYS));
+    return client.execute(new KvRequest.Put(key, value, new KvRequest.Condition.Absent()));
   }
 
   public void finishPut(Key key, CompletionStage<KvReply> begun) throws IOException {
     KvReply reply = get(begun);
-    if (!(reply instanceof KvReply.Written)) {
+    if (!(reply instanceof KvReply.Written) && !(reply instanceof KvReply.ConditionFailed)) {
       throw refused("writing " + key, reply);
     }
   }

@@ -8,11 +8,15 @@ import io.flotilla.kv.table.Table;
 import io.flotilla.mapreduce.api.ByteSink;
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.job.TaskException;
+import io.flotilla.text.Utf8;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -24,12 +28,19 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
   /** The node keeps the values of these writes in its heap. */
   private static final int MAX_BYTES_IN_PROGRESS = 2 << 20;
 
+  private static final int MAX_LIST_BYTES = 64 << 10;
+
   private final OutputFormat<K, V> format;
   private final byte[] prefix;
   private final Target target;
+  private final Optional<KeyLists> lists;
   private final int maxValueBytes;
   private final ByteSink sink = new ByteSink();
   private final Deque<Put> underWay = new ArrayDeque<>();
+  /** The records that wait for their list. */
+  private final List<RecordStore.Item> unlisted = new ArrayList<>();
+  private long listBytes;
+  private long unlistedBytes;
   private long bytesWritten;
   private long bytesInProgress;
 
@@ -45,15 +56,20 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   private record Put(CompletionStage<?> reply, int bytes, Outcome outcome) {}
 
-  private StoreOutput(OutputFormat<K, V> format, String prefix, int maxValueBytes, Target target) {
+  private StoreOutput(OutputFormat<K, V> format, String prefix, int maxValueBytes, Optional<KeyLists> lists, Target target) {
+    this.lists = lists;
     this.maxValueBytes = maxValueBytes;
     this.format = format;
     this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
     this.target = target;
   }
 
-  static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, String prefix, RecordStore store, int maxValueBytes) {
-    return new StoreOutput<>(format, prefix, maxValueBytes, (text, value) -> {
+  static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, KeyLists lists, int maxValueBytes) throws IOException {
+    RecordStore store = lists.store();
+    return new StoreOutput<>(format, lists.prefix(), maxValueBytes, lists.isOpen() ? Optional.of(lists) : Optional.empty(), (text, value) -> {
+      if (lists.reserves(text)) {
+        throw new IllegalArgumentException("the job itself uses the key " + text);
+      }
       Key key = Key.of(text);
       CompletionStage<KvReply> reply = store.startPut(key, value);
       return new Put(reply, value.length, () -> store.finishPut(key, reply));
@@ -62,7 +78,7 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   /** Sets the column in the row of each key. */
   static <K, V> StoreOutput<K, V> toColumn(OutputFormat<K, V> format, Table table, String column, long timestampMicros, int maxValueBytes) {
-    return new StoreOutput<>(format, "", maxValueBytes, (row, value) -> {
+    return new StoreOutput<>(format, "", maxValueBytes, Optional.empty(), (row, value) -> {
       CompletionStage<Mutated> reply = table.mutate(row, Mutation.set(column, timestampMicros, value));
       return new Put(reply, value.length, () -> RecordStore.get(reply));
     });
@@ -76,14 +92,49 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
     int keyLength = sink.length();
     format.writeValue(value, sink);
     bytesWritten += sink.length();
-    // Convert to a string first. Otherwise malformed UTF-8 could become a key that clients cannot name.
-    put(new String(sink.array(), 0, keyLength, StandardCharsets.UTF_8), Arrays.copyOfRange(sink.array(), keyLength, sink.length()));
+    String text = new String(sink.array(), 0, keyLength, StandardCharsets.UTF_8);
+    byte[] bytes = Arrays.copyOfRange(sink.array(), keyLength, sink.length());
+    if (Utf8.firstMalformed(sink.array(), 0, keyLength) < keyLength) { // Otherwise different keys would become one.
+      throw new TaskException("the key %s of the output is not valid UTF-8; name the input's encoding with --encoding".formatted(text), true);
+    }
+    if (bytes.length > maxValueBytes) {
+      throw new TaskException("a value of the output has %d bytes, which exceeds flotilla.kv.max-value-size".formatted(bytes.length), true);
+    }
+    if (lists.isEmpty()) {
+      put(text, bytes);
+    } else {
+      putLater(text, keyLength - prefix.length + KeyLists.ENTRY_BYTES, bytes);
+    }
+  }
+
+  private void putLater(String key, int entryBytes, byte[] value) throws IOException {
+    if (listBytes + entryBytes > Math.min(MAX_LIST_BYTES, maxValueBytes) || unlistedBytes >= MAX_BYTES_IN_PROGRESS) {
+      listAndPut();
+    }
+    try {
+      Key _ = Key.of(key); // A list with an invalid key could not be deleted.
+    } catch (IllegalArgumentException e) {
+      throw invalidKey(e);
+    }
+    unlisted.add(new RecordStore.Item(key, value));
+    listBytes += entryBytes;
+    unlistedBytes += value.length;
+  }
+
+  private void listAndPut() throws IOException {
+    if (unlisted.isEmpty()) {
+      return;
+    }
+    lists.orElseThrow().add(unlisted);
+    for (RecordStore.Item item : unlisted) {
+      put(item.key(), item.value());
+    }
+    unlisted.clear();
+    listBytes = 0;
+    unlistedBytes = 0;
   }
 
   private void put(String key, byte[] value) throws IOException {
-    if (value.length > maxValueBytes) {
-      throw new TaskException("a value of the output has %d bytes, which exceeds flotilla.kv.max-value-size".formatted(value.length), true);
-    }
     while (underWay.size() == MAX_PUTS_UNDER_WAY || bytesInProgress >= MAX_BYTES_IN_PROGRESS) {
       finishFirst();
     }
@@ -91,8 +142,12 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
       underWay.add(target.start(key, value));
       bytesInProgress += value.length;
     } catch (IllegalArgumentException e) {
-      throw new IOException("the store does not accept a key of the output: " + e.getMessage(), e);
+      throw invalidKey(e);
     }
+  }
+
+  private static IOException invalidKey(IllegalArgumentException cause) {
+    return new IOException("the store does not accept a key of the output: " + cause.getMessage(), cause);
   }
 
   private void finishFirst() throws IOException {
@@ -102,6 +157,7 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   @Override
   public void commit() throws IOException {
+    listAndPut();
     while (!underWay.isEmpty()) {
       finishFirst();
     }

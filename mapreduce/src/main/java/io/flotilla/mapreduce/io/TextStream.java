@@ -17,8 +17,9 @@ import org.apache.commons.io.input.ReaderInputStream;
  * The text of a whole document as UTF-8, whichever compression and encoding it has.
  *
  * @param offset where {@code bytes} begins in the text: after a byte order mark of UTF-8, and otherwise at 0
+ * @param hasMark whether the document has a byte order mark
  */
-record TextStream(InputStream bytes, long offset) {
+record TextStream(InputStream bytes, long offset, boolean hasMark) {
   /** A file that was compressed again by a download or a backup has two. A crafted file could have any number. */
   private static final int MAX_COMPRESSIONS = 3;
 
@@ -30,6 +31,10 @@ record TextStream(InputStream bytes, long offset) {
   /** Whether a reader can begin in the middle of such a file. */
   static boolean canBeCut(FileKind kind) {
     return kind instanceof FileKind.Text text && text.charset().equals(StandardCharsets.UTF_8);
+  }
+
+  static boolean hasMark(FileKind kind) {
+    return kind instanceof FileKind.Text text && text.markBytes() > 0;
   }
 
   /** Refuses a file that is not text. What a compressed file contains shows only when a task reads it. */
@@ -63,8 +68,8 @@ record TextStream(InputStream bytes, long offset) {
           of(source, new Decoded(source, kind, () -> Decompressors.open(kind.compression(), in, scratch)), scratch, compressions + 1);
       case FileKind.Text kind -> {
         in.skipNBytes(kind.markBytes());
-        yield canBeCut(kind) ? new TextStream(in, kind.markBytes())
-            : new TextStream(new Decoded(source, kind, () -> asUtf8(in, kind.charset())), 0);
+        yield canBeCut(kind) ? new TextStream(in, kind.markBytes(), hasMark(kind))
+            : new TextStream(new Decoded(source, kind, () -> asUtf8(in, kind.charset())), 0, true);
       }
     };
   }

@@ -14,14 +14,17 @@ import java.util.function.Function;
  *
  * @param mapper a shell command, like the reducer and the combiner. Present for a streaming job
  * @param files absolute paths or {@link ObjectPlace}s. Each task gets a copy
- * @param badRecordAttempts replaces the setting {@code bad-record-attempts}
+ * @param badRecordAttempts failures on one record after which it is skipped. Empty or 0: never
+ * @param encoding of the input that has no byte order mark. Empty: UTF-8
  */
 public record JobOptions(Optional<String> mapper, Optional<String> reducer, Optional<String> combiner, List<String> files,
-    Optional<Duration> taskTimeout, Optional<Integer> badRecordAttempts, boolean isMapOnly) {
+    Optional<Duration> taskTimeout, Optional<Integer> badRecordAttempts, Optional<String> encoding, boolean isMapOnly) {
   /** Older nodes would take options for parameters. */
   public static final int LEVEL = 6;
   public static final String NEED_UPGRADE =
       "streaming, side files, 0 reducers and settings for one job need level " + LEVEL + "; run: flotilla upgrade finish";
+  /** Older nodes would ignore an encoding. */
+  public static final int ENCODING_LEVEL = 8;
   /** The name of each streaming job. */
   public static final String STREAM = "stream";
   /** Its name in a {@link JobSpec}. Older nodes refuse a blank name, so no user can bring in a command through one of them. */
@@ -46,7 +49,7 @@ public record JobOptions(Optional<String> mapper, Optional<String> reducer, Opti
     return new JobOptions(option.apply("mapper"), option.apply("reducer"), option.apply("combiner"),
         option.apply("files").map(all -> List.of(all.split(MARK, -1))).orElse(List.of()),
         option.apply("task-timeout").flatMap(JobOptions::numberOf).map(Duration::ofSeconds),
-        option.apply("bad-record-attempts").flatMap(JobOptions::numberOf), option.apply("map-only").isPresent());
+        option.apply("bad-record-attempts").flatMap(JobOptions::numberOf), option.apply("encoding"), option.apply("map-only").isPresent());
   }
 
   /** Never throws, because an older node accepts any parameter. */
@@ -62,6 +65,7 @@ public record JobOptions(Optional<String> mapper, Optional<String> reducer, Opti
     combiner.ifPresent(command -> all.put(MARK + "combiner", command));
     taskTimeout.ifPresent(timeout -> all.put(MARK + "task-timeout", Long.toString(timeout.toSeconds())));
     badRecordAttempts.ifPresent(attempts -> all.put(MARK + "bad-record-attempts", attempts.toString()));
+    encoding.ifPresent(name -> all.put(MARK + "encoding", name));
     if (!files.isEmpty()) {
       all.put(MARK + "files", String.join(MARK, files));
     }
@@ -69,6 +73,14 @@ public record JobOptions(Optional<String> mapper, Optional<String> reducer, Opti
       all.put(MARK + "map-only", "");
     }
     return all;
+  }
+
+  /** Why a cluster at this level cannot run the job. */
+  public Optional<String> obstacleAt(int level) {
+    if (encoding.isPresent() && level < ENCODING_LEVEL) {
+      return Optional.of("an encoding needs level " + ENCODING_LEVEL + "; run: flotilla upgrade finish");
+    }
+    return level < LEVEL && !equals(NONE) ? Optional.of(NEED_UPGRADE) : Optional.empty();
   }
 
   public boolean isStreaming() {
@@ -80,8 +92,8 @@ public record JobOptions(Optional<String> mapper, Optional<String> reducer, Opti
   }
 
   /** A script reads ahead, so the record on which it fails is unknown. */
-  public int badRecordAttemptsOr(int setting) {
-    return isStreaming() ? 0 : badRecordAttempts.orElse(setting);
+  public int attemptsBeforeSkip() {
+    return isStreaming() ? 0 : badRecordAttempts.orElse(0);
   }
 
   /** The name of a file's copy. */

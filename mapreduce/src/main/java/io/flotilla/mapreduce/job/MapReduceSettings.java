@@ -48,13 +48,12 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
    * @param suspectMillis silence after which a worker gets no new tasks, and a coordinator is considered gone
    * @param workerTimeoutMillis silence after which a worker is considered dead
    * @param adoptionMillis how long a new coordinator waits for workers to report their attempts in progress
-   * @param badRecordAttempts failures on one record after which it is skipped; 0: never
    * @param maxLosses how often reduce tasks fail to fetch the output of one map task before the job fails
    * @param chunkBytes approximate size of the part of a plan in one change
    * @param backupAfterMillis how long a task has run at least when it gets a backup attempt
    * @param maxMessageBytes what fits into one command of the log, and into one message between nodes
    */
-  public record Scheduling(long suspectMillis, long workerTimeoutMillis, long adoptionMillis, int maxAttempts, int badRecordAttempts,
+  public record Scheduling(long suspectMillis, long workerTimeoutMillis, long adoptionMillis, int maxAttempts,
       int maxLosses, int chunkBytes, long backupAfterMillis, int maxMessageBytes) {}
 
   /** How many tasks a node runs at once, and how much memory each of them may use. */
@@ -114,13 +113,11 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   }
 
   private static Scheduling scheduling(SettingsReader reader, Duration heartbeatInterval, int maxMessageBytes) {
-    int maxAttempts = reader.integer("max-attempts", 1, 1000);
     return new Scheduling(
         heartbeatInterval.toMillis() * SUSPECT_HEARTBEATS,
         reader.duration("worker-timeout", Duration.ofMillis(100), Duration.ofHours(1)).toMillis(),
         reader.duration("adoption-time", Duration.ZERO, Duration.ofMinutes(10)).toMillis(),
-        maxAttempts,
-        reader.integer("bad-record-attempts", 0, maxAttempts),
+        reader.integer("max-attempts", 1, 1000),
         reader.integer("max-lost-outputs", 1, 1000),
         Math.min(CHUNK_BYTES, maxMessageBytes),
         reader.duration("backup.after", Duration.ZERO, Duration.ofDays(1)).toMillis(),

@@ -29,14 +29,20 @@ final class Failures {
     draft.changeOrFail(task.jobId(), new JobChange.AttemptFailed(attempt, node, failed.reason(), failed.at()));
     TaskFailure failure = failure(draft, task);
     JobOptions options = draft.jobs().find(task.jobId()).orElseThrow().spec().options();
-    int badRecordAttempts = options.badRecordAttemptsOr(draft.settings.badRecordAttempts());
+    int badRecordAttempts = options.attemptsBeforeSkip();
     Optional<RecordPosition> bad = failed.at().filter(position -> isBad(badRecordAttempts, failure, position));
     if (bad.isPresent() && draft.phase(task).orElseThrow().badRecords() < MAX_BAD_RECORDS_OF_PHASE) {
       draft.change(new JobChange.RecordSkipped(task, bad.get()));
     } else if (failure.failures() >= draft.settings.maxAttempts()) {
-      draft.decide(task.jobId(), JobResult.failed("%s failed %d times, last on %s%s: %s".formatted(name(task),
-          failure.failures(), failure.lastNode(), at(failure.lastAt()), failure.lastReason())));
+      draft.decide(task.jobId(), JobResult.failed("%s failed %d times, last on %s%s: %s%s".formatted(name(task),
+          failure.failures(), failure.lastNode(), at(failure.lastAt()), failure.lastReason(), howToSkip(options, failure))));
     }
+  }
+
+  private static String howToSkip(JobOptions options, TaskFailure failure) {
+    boolean isRecordToBlame = failure.lastAt().filter(at -> failure.failuresAt().getOrDefault(at, 0) > 1).isPresent();
+    boolean couldAsk = !options.isStreaming() && options.attemptsBeforeSkip() == 0;
+    return isRecordToBlame && couldAsk ? "; --bad-record-attempts 2 leaves such records out" : "";
   }
 
   private static boolean isBad(int badRecordAttempts, TaskFailure failure, RecordPosition position) {

@@ -1,10 +1,12 @@
 package io.flotilla.mapreduce.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.flotilla.mapreduce.io.MemoryStore;
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TestSettings;
@@ -179,6 +181,33 @@ class EngineTest {
     run(new JobSpec("wordcount", List.of("kv:in/"), "kv:out/", 3, new TreeMap<>(), Optional.empty()), TestSettings.with(TINY), memory);
     SortedMap<String, String> written = new TreeMap<>(memory.contents().tailMap("out/"));
     assertThat(written).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wordcount", "index", "grep"})
+  void aJobThatDecodesTextFailsAtTheFirstLineThatIsNotUtf8(String job) throws IOException {
+    Path file = Files.writeString(folder.resolve("latin-1"), "ok\nM\u00f6we\n\u00e4\n", StandardCharsets.ISO_8859_1);
+    Map<String, String> params = job.equals("grep") ? Map.of("pattern", "we") : Map.of();
+    JobSpec spec = new JobSpec(job, List.of(file.toString()), "kv:out/", 1, new TreeMap<>(params), Optional.empty());
+
+    assertThatThrownBy(() -> run(spec, TestSettings.with(), new MemoryStore()))
+        .hasStackTraceContaining("byte 3 of " + file).hasStackTraceContaining("--encoding");
+  }
+
+  @Test
+  void theEncodingIsThatOfTheFilesWithoutAByteOrderMark() throws Exception {
+    Path texts = Files.createDirectory(folder.resolve("texts"));
+    String lines = "M\u00f6we\n".repeat(100);
+    Files.writeString(texts.resolve("latin-1"), lines, StandardCharsets.ISO_8859_1);
+    Files.writeString(texts.resolve("utf-8"), "\ufeff" + lines);
+    Files.writeString(texts.resolve("utf-16"), lines, StandardCharsets.UTF_16);
+    MemoryStore memory = new MemoryStore();
+    SortedMap<String, String> params = new TreeMap<>(Map.of(JobOptions.MARK + "encoding", "ISO-8859-1"));
+
+    run(new JobSpec("wordcount", List.of(texts + "/*"), "kv:out/", 1, params, Optional.empty()),
+        TestSettings.with("split-size.min = 200", "split-size.max = 200"), memory);
+
+    assertThat(memory.contents()).isEqualTo(Map.of("out/M\u00f6we", "300"));
   }
 
   private Counters run(String job, Map<String, String> params, String... settings) throws Exception {

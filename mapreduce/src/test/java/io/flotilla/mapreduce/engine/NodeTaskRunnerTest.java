@@ -239,7 +239,7 @@ class NodeTaskRunnerTest {
 
   private TaskWork script(String mapper) {
     JobOptions options = new JobOptions(Optional.of(mapper), Optional.empty(), Optional.empty(), List.of(), Optional.empty(),
-        Optional.empty(), false);
+        Optional.empty(), Optional.empty(), false);
     return map("job-1", new JobSpec(JobOptions.STORED_STREAM, List.of("/in"), folder + "/out", 1, options.addedTo(Map.of()),
         Optional.empty()), "a");
   }

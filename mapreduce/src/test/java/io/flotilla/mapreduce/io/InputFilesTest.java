@@ -116,7 +116,8 @@ class InputFilesTest {
     JobSpec spec = new JobSpec("sort", List.of(file.toString()), folder.resolve("out").toString(), 1, new TreeMap<>(), Optional.empty());
     List<String> lines = new ArrayList<>();
     for (InputSplit split : planner.plan(spec, 4).splits()) {
-      try (RecordReader<Long, Bytes> reader = RecordReader.open(InputFormat.rawLines(), split.ranges(), TINY_SPLITS, Optional.empty())) {
+      try (RecordReader<Long, Bytes> reader = RecordReader.open(InputFormat.rawLines(), split.ranges(), new Decoding(Optional.empty(), false),
+          TINY_SPLITS, Optional.empty())) {
         while (reader.next()) {
           lines.add(reader.value().toString());
         }

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.engine.LocalJobProbe;
@@ -14,8 +15,10 @@ import io.flotilla.mapreduce.job.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,16 @@ class InputOverlapTest {
   @ValueSource(strings = {"kv:docs/", "kv:"})
   void anOutputWithinTheInputIsRefused(String input) {
     assertThatThrownBy(() -> plan("kv:docs/counts/", input)).hasMessageContainingAll("kv:docs/counts/", "must not be part of the input");
+  }
+
+  @Test
+  void aClosedFolderThatMayHaveMatchesIsNotLeftOut() throws Exception {
+    Files.writeString(Files.createDirectories(folder.resolve("logs/open")).resolve("a.txt"), "a");
+    Path closed = Files.createDirectory(folder.resolve("logs/closed"), PosixFilePermissions.asFileAttribute(Set.of()));
+    assumeFalse(Files.isReadable(closed), "root can read every folder");
+
+    assertThatThrownBy(() -> plan("kv:out/", folder + "/logs/*/*.txt")).hasMessageContaining(closed.toString());
+    assertThat(plan("kv:out/", folder + "/logs/o*/*.txt").splits()).isNotEmpty();
   }
 
   @Test

@@ -111,17 +111,22 @@ class LineReaderTest {
   }
 
   @Test
-  void malformedBytesAreReplacedAndTheirLinesCounted() throws Exception {
-    byte[] content = "gr\u00FCn\n?\n\uFFFD\nok\n".getBytes(StandardCharsets.UTF_8);
+  void aFileThatHasShrunkSinceThePlanIsNotTakenForComplete() throws Exception {
+    Path file = Files.writeString(folder.resolve("file"), "one\n");
+    try (RecordReader<Long, String> reader = open(InputFormat.lines(), file, 0, 8, 100, OversizedRecords.FAIL)) {
+      assertThatThrownBy(reader::next).hasMessageContainingAll(file.toString(), "shorter");
+    }
+  }
+
+  @Test
+  void aMalformedLineEndsTheText() throws Exception {
+    byte[] content = "gr\u00FCn\n?\nok\n".getBytes(StandardCharsets.UTF_8);
     content[6] = (byte) 0xC3;
     Path file = Files.write(folder.resolve("file"), content);
     try (RecordReader<Long, String> reader = open(InputFormat.lines(), file, 0, content.length, 100, OversizedRecords.FAIL)) {
-      List<String> lines = new ArrayList<>();
-      while (reader.next()) {
-        lines.add(reader.value());
-      }
-      assertThat(lines).containsExactly("gr\u00FCn", "\uFFFD", "\uFFFD", "ok");
-      assertThat(reader.malformedRecords()).isEqualTo(1);
+      assertThat(reader.next()).isTrue();
+      assertThat(reader.value()).isEqualTo("gr\u00FCn");
+      assertThatThrownBy(reader::next).hasMessageContainingAll("byte 6 of " + file, "--encoding");
     }
   }
 
@@ -156,7 +161,7 @@ class LineReaderTest {
   }
 
   private static List<String> read(Path file, long from, long to) throws IOException {
-    try (RecordReader<Long, String> reader = open(InputFormat.lines(), file, from, to, 1 << 20, OversizedRecords.FAIL)) {
+    try (RecordReader<Long, Bytes> reader = open(InputFormat.rawLines(), file, from, to, 1 << 20, OversizedRecords.FAIL)) {
       List<String> lines = new ArrayList<>();
       while (reader.next()) {
         lines.add(reader.key() + ":" + reader.value());
@@ -177,7 +182,7 @@ class LineReaderTest {
 
   private static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, Path file, long from, long to, int maxBytes,
       OversizedRecords oversized) {
-    return RecordReader.open(format, List.of(new InputRange.FileRange(file.toString(), from, to - from)),
+    return RecordReader.open(format, List.of(new InputRange.FileRange(file.toString(), from, to - from)), new Decoding(Optional.empty(), false),
         TestSettings.with("max-record-size = " + maxBytes, "oversized-records = " + oversized.name().toLowerCase(Locale.ROOT)),
         Optional.empty());
   }

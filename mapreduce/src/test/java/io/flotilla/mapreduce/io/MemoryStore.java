@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.io;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KeySizes;
 import io.flotilla.kv.KvClient;
@@ -10,9 +11,12 @@ import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.SessionStamp;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +27,7 @@ public final class MemoryStore implements KvClient, KeySizes {
   private static final int PAGE_ITEMS = 7;
 
   private final NavigableMap<Key, byte[]> records = new TreeMap<>();
+  private final Set<Key> overwritten = new HashSet<>();
 
   public synchronized SortedMap<String, String> contents() {
     SortedMap<String, String> contents = new TreeMap<>();
@@ -31,7 +36,9 @@ public final class MemoryStore implements KvClient, KeySizes {
   }
 
   public synchronized void set(String key, String value) {
-    records.put(Key.of(key), value.getBytes(StandardCharsets.UTF_8));
+    if (records.put(Key.of(key), value.getBytes(StandardCharsets.UTF_8)) != null) {
+      overwritten.add(Key.of(key));
+    }
   }
 
   @Override
@@ -50,10 +57,13 @@ public final class MemoryStore implements KvClient, KeySizes {
   private KvReply apply(KvRequest request) {
     return switch (request) {
       case KvRequest.Get get -> records.containsKey(get.key())
-          ? new KvReply.Found(records.get(get.key()), 1, 1)
+          ? new KvReply.Found(records.get(get.key()), overwritten.contains(get.key()) ? 2 : 1, 1)
           : new KvReply.NotFound();
       case KvRequest.Put put -> put(put);
       case KvRequest.Delete delete -> new KvReply.Deleted(records.remove(delete.key()) != null, 1);
+      case KvRequest.Batch batch when batch.checks().getFirst() instanceof Check.ValueIs(var key, var value) ->
+          Arrays.equals(records.get(key), value) ? new KvReply.BatchApplied(true, batch.operations().stream().map(this::apply).toList())
+              : new KvReply.CheckFailed(0, 0, 0);
       case KvRequest.Scan scan -> scan(scan);
       default -> throw new UnsupportedOperationException(request.toString());
     };

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A store that answers when the test decides.
+ * A store that answers when the test decides. A job's output in it has no {@link KeyLists}.
  *
  * @param asked completes with the first request
  * @param reply the reply to all requests
@@ -20,6 +20,9 @@ public record SlowStore(CompletableFuture<KvRequest> asked, CompletableFuture<Kv
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest request) {
+    if (request instanceof KvRequest.Get(var key, _) && key.toString().endsWith(OutputKeys.MARKER + "/")) {
+      return CompletableFuture.completedFuture(new KvReply.NotFound());
+    }
     asked.complete(request);
     return reply;
   }

@@ -10,7 +10,7 @@ class StoreOutputTest {
   @Test
   void evenACancelledAttemptWaitsForItsWritesInProgress() throws IOException, InterruptedException {
     SlowStore store = new SlowStore();
-    StoreOutput<String, String> output = StoreOutput.toKeys(OutputFormat.text(), "out/", new RecordStore(store), 1_000);
+    StoreOutput<String, String> output = StoreOutput.toKeys(OutputFormat.text(), new KeyLists("out/", "job-1", new RecordStore(store)), 1_000);
     output.write("key", "value");
     Thread attempt = Thread.ofPlatform().unstarted(output::close);
     attempt.start();

@@ -57,7 +57,6 @@ class MapReduceSettingsTest {
       "task-memory = 500 MiB   | flotilla.mapreduce.task-memory (524288000 bytes) must be at least 536870912 bytes",
       "slots = many            | flotilla.mapreduce.slots = many",
       "max-attempts = 0        | max-attempts = 0: must be a whole number from 1 to 1000",
-      "bad-record-attempts = 9 | bad-record-attempts = 9: must be a whole number from 0 to 4",
       "heartbeat-interval = 2 s | worker-timeout (5000 ms) must be at least 3 times",
       "backup.after = -1 s     | backup.after = -1 s: must be a duration from 0",
       "child.heap = 1 MiB      | flotilla.mapreduce.child.heap = 1 MiB: must be a size of 8388608 bytes or more"})

@@ -22,13 +22,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** One scheduler with simulated workers. Time advances only through {@link #pass}. */
 final class Office {
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 2, 4, 400, 5_000, 2_000_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 4, 400, 5_000, 2_000_000);
+
+  private SortedMap<String, String> params = new TreeMap<>();
 
   /** Attempts in progress by node, in the order in which they were started. */
   final Map<AttemptId, String> running = new LinkedHashMap<>();
@@ -56,12 +59,18 @@ final class Office {
     reportAll();
   }
 
+  /** Later jobs ask to skip a record after two failures. */
+  Office skippingBadRecords() {
+    params = World.SKIPPING;
+    return this;
+  }
+
   JobStatus submit(String requestId) {
     return submit(requestId, "/in/*", splits);
   }
 
   JobStatus submit(String requestId, String glob, List<InputSplit> planned) {
-    input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", List.of(glob), "/out/" + requestId, 0, new TreeMap<>(), Optional.empty()),
+    input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", List.of(glob), "/out/" + requestId, 0, params, Optional.empty()),
         requestId));
     String jobId = "job-" + state.jobs().lastNumber();
     input(new SchedulerInput.Planned(jobId, new JobPlan(planned, reducers, List.of())));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.InputSplit;
+import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobRefusedException.Reason;
@@ -235,8 +236,31 @@ class SchedulerTest {
   }
 
   @Test
-  void aRecordThatMakesAttemptsFailIsSkipped() {
+  void noRecordIsSkippedUnlessTheJobAsksForIt() {
     Office office = new Office(2, 1, 1, 1);
+    office.submit("a");
+    for (int i = 0; i < Office.SETTINGS.maxAttempts(); i++) {
+      office.fail(office.latest("job-1/m-00000"), BAD);
+    }
+    office.input(new SchedulerInput.OutputAborted("job-1"));
+
+    assertThat(office.status("job-1").failure().orElseThrow()).contains("at " + BAD, "--bad-record-attempts");
+  }
+
+  @Test
+  void anotherJobWithAUsedRequestIdIsRefused() {
+    Office office = new Office(1, 1, 1, 1);
+    office.submit("a");
+
+    office.input(new SchedulerInput.SubmitRequested(2, World.spec("b"), "a"));
+
+    assertThat(office.effects).filteredOn(effect -> effect instanceof SchedulerEffect.Reply(var client, _) && client == 2)
+        .singleElement().matches(effect -> effect instanceof SchedulerEffect.Reply(_, JobClient.JobReply.Conflict _));
+  }
+
+  @Test
+  void aRecordThatMakesAttemptsFailIsSkipped() {
+    Office office = new Office(2, 1, 1, 1).skippingBadRecords();
     office.submit("a");
     office.fail(office.latest("job-1/m-00000"), BAD);
     assertThat(office.works.get(office.latest("job-1/m-00000")).badRecords()).isEmpty();

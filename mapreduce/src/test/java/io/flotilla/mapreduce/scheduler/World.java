@@ -5,6 +5,7 @@ import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.InputRange.FileRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapOutput;
@@ -58,7 +59,8 @@ final class World {
     static final Faults NONE = new Faults(0, 0, 0, 0, false, false, false, false);
   }
 
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 2, 50, 200, 5_000, 2_000_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 50, 200, 5_000, 2_000_000);
+  static final SortedMap<String, String> SKIPPING = new TreeMap<>(Map.of(JobOptions.MARK + "bad-record-attempts", "2"));
 
   private static final long HEARTBEAT_MILLIS = 500;
   private static final long TICK_MILLIS = 250;
@@ -159,7 +161,7 @@ final class World {
   }
 
   static JobSpec spec(String output) {
-    return new JobSpec("test", List.of("/in/*"), "/out/" + output, 0, new TreeMap<>(), Optional.empty());
+    return new JobSpec("test", List.of("/in/*"), "/out/" + output, 0, SKIPPING, Optional.empty());
   }
 
   private void elect() {

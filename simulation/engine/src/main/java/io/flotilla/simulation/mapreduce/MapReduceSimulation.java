@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.InputRange.FileRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
+import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.JobSpec;
@@ -136,7 +137,8 @@ public final class MapReduceSimulation {
 
   /** Submits a job, and retries until there is an answer. */
   public void submit(String requestId) {
-    JobSpec spec = new JobSpec("test", List.of("/in"), "/out/" + requestId, reducers, new TreeMap<>(), Optional.empty());
+    Map<String, String> params = requestId.equals(BAD_RECORDS) ? Map.of(JobOptions.MARK + "bad-record-attempts", "2") : Map.of();
+    JobSpec spec = new JobSpec("test", List.of("/in"), "/out/" + requestId, reducers, new TreeMap<>(params), Optional.empty());
     ask(replyTo -> new CoordinatorProtocol.Submit(spec, requestId, replyTo), reply -> reply instanceof JobReply.Submitted(var job)
         ? Optional.of(job) : Optional.empty());
   }
