@@ -71,7 +71,8 @@ public final class TransactionScenarios {
         TransactionStory.of("TX14", "NewLeaseExistsWithTheAnswer", 3, TransactionScenarios::newLease),
         TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup),
         TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite),
-        TransactionStory.of("TX17", "StampBelongsToOneWrite", 3, TransactionScenarios::reusedStamp));
+        TransactionStory.of("TX17", "StampBelongsToOneWrite", 3, TransactionScenarios::reusedStamp),
+        TransactionStory.of("TX18", "CopiesGetOneAnswerAtLevel7", 3, 7, TransactionScenarios::copies));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
