@@ -7,7 +7,9 @@ import io.flotilla.files.namespace.NamespaceCommand.PartTag;
 import io.flotilla.files.namespace.NamespaceReply.PartInfo;
 import io.flotilla.files.namespace.NamespaceReply.UploadInfo;
 import io.flotilla.files.namespace.Rows.Row;
+import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.raft.machine.meter.Amount;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +23,14 @@ final class Uploads {
   private static final int PIECE_BYTES = 28;
   /** After this many rows and pieces, a command begins to remove no further upload. */
   private static final int MAX_WORK = 2_000;
+  /** From this level, a lifecycle rule can keep an upload beyond its lifetime. */
+  private static final int LEVEL_OF_LONGER_RULES = 8;
 
-  record Upload(UploadInfo info, SortedMap<String, String> headers, long endMillis) {}
+  record Upload(UploadInfo info, SortedMap<String, String> headers, long endMillis) {
+    Upload withEndMillis(long millis) {
+      return new Upload(info, headers, millis);
+    }
+  }
 
   record Part(PartInfo info, List<Piece> pieces) {}
 
@@ -185,8 +193,21 @@ final class Uploads {
   void expire(Moment now) {
     abandoned.due(now.timeMillis(), 1).forEach(row -> abortAllIn(row.value().folder, now));
     Iterator<Row<Upload>> due = open.due(now.timeMillis()).iterator();
-    removeSome(() -> due.hasNext() ? Optional.of(due.next()) : Optional.empty(), now);
+    removeSome(() -> nextUnkept(due, now), now);
     completed.due(now.timeMillis()).forEach(completion -> completed.remove(completion.key()));
+  }
+
+  /** An upload with a rule is left to {@link Expirations}. It is due again after a day, because the rule may be removed. */
+  private Optional<Row<Upload>> nextUnkept(Iterator<Row<Upload>> due, Moment now) {
+    while (due.hasNext()) {
+      Row<Upload> upload = due.next();
+      Optional<Lifecycle> rules = writes.settings().lifecycle(ByteBuffer.wrap(upload.key()).getLong());
+      if (now.level() < LEVEL_OF_LONGER_RULES || rules.isEmpty() || !rules.get().limitsUpload(upload.value().info.key())) {
+        return Optional.of(upload);
+      }
+      open.put(upload.key(), upload.value().withEndMillis(now.timeMillis() + rules.get().day().toMillis()));
+    }
+    return Optional.empty();
   }
 
   /** Returns whether no upload is left. */

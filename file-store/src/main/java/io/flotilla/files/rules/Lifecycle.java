@@ -65,6 +65,11 @@ public record Lifecycle(List<LifecycleRule> rules, Duration day, int namesPerSte
         .mapToInt(LifecycleRule.OldVersions::keptCount).min();
   }
 
+  /** Whether a rule says how long an upload of this key lasts. */
+  public boolean limitsUpload(String key) {
+    return rulesFor(Subject.named(key)).anyMatch(rule -> rule.uploadDays().isPresent());
+  }
+
   public boolean endsUpload(String key, long createdMillis, long dateMillis) {
     return rulesFor(Subject.named(key)).flatMap(rule -> rule.uploadDays().stream())
         .anyMatch(days -> endOf(days, createdMillis) <= dateMillis);

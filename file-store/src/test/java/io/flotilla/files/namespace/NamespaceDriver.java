@@ -111,6 +111,11 @@ final class NamespaceDriver {
     }
   }
 
+  /** It lasts until the next restart. */
+  void useLevel(int level) {
+    machine.useLevel(level);
+  }
+
   void advance(Duration time) {
     timeMillis += time.toMillis();
   }

@@ -105,6 +105,54 @@ class StepsTest {
     assertThat(changesAfter(later + 1).changes().orElseThrow()).hasSize(1_000);
   }
 
+  @Test
+  void aRuleKeepsAnUploadBeyondItsLifetime() {
+    reportDate(DAY.toMillis());
+    List.of("slow/a", "paused/a", "other").forEach(this::beginUpload);
+    keepUploads(uploadRule("slow/", true, 30), uploadRule("paused/", false, 30));
+
+    namespace.pass(DAY.multipliedBy(30));
+    assertThat(uploadKeys()).containsExactly("slow/a");
+    namespace.pass(DAY);
+    assertThat(uploadKeys()).isEmpty();
+  }
+
+  @Test
+  void anUploadOutlivesTheRuleThatHasKeptItByAtMostADay() {
+    reportDate(DAY.toMillis());
+    beginUpload("slow/a");
+    keepUploads(uploadRule("slow/", true, 30));
+    namespace.pass(DAY.multipliedBy(2));
+    assertThat(uploadKeys()).containsExactly("slow/a");
+
+    keepUploads(uploadRule("other/", true, 30));
+    namespace.pass(DAY);
+
+    assertThat(uploadKeys()).isEmpty();
+  }
+
+  @Test
+  void belowLevel8ARuleKeepsNoUpload() {
+    namespace.useLevel(7);
+    reportDate(DAY.toMillis());
+    beginUpload("slow/a");
+    keepUploads(uploadRule("slow/", true, 30));
+
+    namespace.advance(DAY);
+    namespace.applyAlarm();
+
+    assertThat(uploadKeys()).isEmpty();
+  }
+
+  private static LifecycleRule uploadRule(String prefix, boolean isEnabled, int days) {
+    return new LifecycleRule(prefix, isEnabled, LifecycleRule.Selection.of(prefix), true, Optional.empty(), Optional.empty(),
+        Optional.of(days));
+  }
+
+  private void keepUploads(LifecycleRule... rules) {
+    namespace.execute(new NamespaceCommand.Configure("b", new Lifecycle(List.of(rules), DAY, 10)));
+  }
+
   private NamespaceReply.ChangedChunks changesAfter(long index) {
     return (NamespaceReply.ChangedChunks) namespace.ask(new NamespaceQuery.ListChangedChunks(index));
   }
