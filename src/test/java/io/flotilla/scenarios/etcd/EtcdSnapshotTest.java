@@ -59,6 +59,29 @@ class EtcdSnapshotTest {
     }
   }
 
+  @Test
+  void aMembersFileAndAProtectedEtcdNeedAnOptionThatNamesTheLoss() throws Exception {
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1); GrpcClient flotilla = new GrpcClient(cluster.port("n1"))) {
+      try (RealEtcd etcd = new RealEtcd(folder); GrpcClient source = new GrpcClient(etcd.port)) {
+        IntStream.range(0, 20).forEach(number -> source.call(Method.PUT, "{'key':'%s'}".formatted(base64("k" + number))));
+        etcdctl(etcd.url(), "user add root:secret");
+        etcdctl(etcd.url(), "user grant-role root root");
+        etcdctl(etcd.url(), "auth enable");
+        etcdctl(etcd.url(), "--user root:secret snapshot save protected.db");
+        assertThat(cluster.flotilla("etcd import --etcd-user root " + etcd.url()).err()).contains("--without-users");
+      }
+
+      Cli.Result ofKilledMember = cluster.flotilla("etcd import etcd/member/snap/db --without-users");
+      Cli.Result ofProtected = cluster.flotilla("etcd import protected.db");
+
+      assertThat(List.of(ofKilledMember.status(), ofProtected.status())).containsOnly(1);
+      assertThat(ofKilledMember.err()).contains("has no checksum", "etcdctl snapshot save", "--without-last-writes");
+      assertThat(ofProtected.err()).contains("authentication", "--without-users");
+      assertThat(revisionOf(flotilla.call(Method.RANGE, "{%s}".formatted(ALL)))).isEqualTo(1);
+      assertThat(cluster.flotilla("etcd import etcd/member/snap/db --without-users --without-last-writes").out()).contains("Imported 20 keys");
+    }
+  }
+
   /** The history has updates, deletions and a compaction. The values need two levels of branches. */
   private static void fill(GrpcClient etcd) {
     etcd.call(Method.LEASE_GRANT, "{'ID':7,'TTL':3600}");

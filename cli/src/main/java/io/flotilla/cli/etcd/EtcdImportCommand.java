@@ -6,6 +6,7 @@ import io.flotilla.backup.EtcdTally;
 import io.flotilla.backup.calls.EtcdCalls;
 import io.flotilla.backup.restore.EtcdUpload;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.etcd.snapshot.SnapshotReader;
 import io.flotilla.os.UserPaths;
@@ -13,6 +14,7 @@ import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla etcd import}. */
 @Command(name = "import", description =
     "Copies the keys and leases of a running etcd or of its snapshot into the cluster, which must have none. Needs admin.",
-    footer = {"", "It keeps revisions, versions and leases, and drops the history, users and roles. It only reads the source. "
+    footer = {"", "It keeps revisions, versions and leases, and drops the history. It only reads the source. "
         + "Stop the clients of a running etcd first: the import fails if they change a key. A file is checked and copied to $TMPDIR "
         + "before anything is written. The cluster serves no etcd clients until the import completes. If it is interrupted, rerun it."})
 final class EtcdImportCommand implements Callable<Integer> {
@@ -45,7 +47,7 @@ final class EtcdImportCommand implements Callable<Integer> {
   private EndpointOptions endpoints;
 
   @Parameters(paramLabel = "URL|FILE", description =
-      "a client URL of etcd, such as http://127.0.0.1:2379; a file of 'etcdctl snapshot save'; or member/snap/db of a stopped etcd")
+      "a client URL of etcd, such as http://127.0.0.1:2379, or a file of 'etcdctl snapshot save'")
   private String source;
 
   @Option(names = "--etcd-cacert", paramLabel = "FILE",
@@ -62,6 +64,13 @@ final class EtcdImportCommand implements Callable<Integer> {
       description = "an etcd user who may read all keys; $" + PASSWORD + " has the password")
   private Optional<String> user = Optional.empty();
 
+  @Option(names = "--without-last-writes",
+      description = "accept a file without a checksum, such as member/snap/db, which lacks the writes that are only in etcd's WAL")
+  private boolean mayLackLastWrites;
+
+  @Option(names = "--without-users", description = "accept an etcd with authentication, whose users and roles are not imported")
+  private boolean mayLackUsers;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
@@ -71,6 +80,12 @@ final class EtcdImportCommand implements Callable<Integer> {
       return Interruption.reaching(this::importFile);
     }
     URI url = url();
+    if (mayLackLastWrites) {
+      throw wrongUse("--without-last-writes is for a file, and not for a URL");
+    }
+    if (user.isPresent()) {
+      throwUnlessUsersMayBeLost();
+    }
     Optional<JsonGateway.Login> login = user.map(name -> new JsonGateway.Login(name,
         Optional.ofNullable(System.getenv(PASSWORD))
         .orElseThrow(() -> wrongUse("--etcd-user needs the variable " + PASSWORD))));
@@ -110,12 +125,34 @@ final class EtcdImportCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     RemoteEtcd store = new RemoteEtcd(endpoints, err);
     EtcdCalls.ImportState state = unusedState(store);
-    try (SnapshotReader snapshot = SnapshotFile.read(UserPaths.of(source), err);
-        EtcdUpload upload = begin(store, state, snapshot.revision())) {
-      upload.send(snapshot::next, snapshot.keys());
-      print(upload.tally(), upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
+    try (SnapshotReader snapshot = SnapshotFile.read(UserPaths.of(source), err)) {
+      throwUnlessLossesAreAccepted(snapshot);
+      try (EtcdUpload upload = begin(store, state, snapshot.revision())) {
+        upload.send(snapshot::next, snapshot.keys());
+        print(upload.tally(), upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
+      }
     }
     return 0;
+  }
+
+  private void throwUnlessLossesAreAccepted(SnapshotReader snapshot) {
+    if (!snapshot.hasHash() && !mayLackLastWrites) {
+      throw new CommandFailedException(("%s has no checksum, like a member's own file. Such a file lacks the writes that are only in "
+          + "etcd's WAL, and damage in it goes undetected. Start etcd, and import its URL or the file of 'etcdctl snapshot save'. "
+          + "Or accept the loss with --without-last-writes. Nothing was imported").formatted(InputFile.nameOf(UserPaths.of(source))));
+    }
+    if (snapshot.hasAuthentication()) {
+      throwUnlessUsersMayBeLost();
+    }
+  }
+
+  /** Otherwise keys that only etcd's users could read would silently be open to all. */
+  private void throwUnlessUsersMayBeLost() {
+    if (!mayLackUsers) {
+      throw new CommandFailedException("This etcd has authentication, but its users and roles cannot be imported. Without access "
+          + "control, every client could then use its keys. Set flotilla.access = on, recreate the users with 'flotilla access add', "
+          + "and add --without-users. Nothing was imported");
+    }
   }
 
   private EtcdUpload begin(RemoteEtcd store, EtcdCalls.ImportState seen, long revision) throws IOException {

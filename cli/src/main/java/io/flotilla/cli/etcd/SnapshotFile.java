@@ -26,11 +26,7 @@ final class SnapshotFile {
     throwUnlessPlainFile(file, name);
     Path folder = TemporaryFolder.usual();
     try (ProgressDisplay progress = new ProgressDisplay(err, "checking", Progress.Unit.BYTES, Progress.UNKNOWN)) {
-      SnapshotReader snapshot = SnapshotReader.open(file, folder, progress::advance);
-      if (!snapshot.hasHash()) {
-        err.println(name + " has no checksum, so only its structure is checked. A member's file may lack the last writes before a crash.");
-      }
-      return snapshot;
+      return SnapshotReader.open(file, folder, progress::advance);
     } catch (BadSnapshotException bad) {
       throw new CommandFailedException("%s is refused %s. Nothing was imported".formatted(name, bad.getMessage()), bad);
     } catch (InterruptedIOException | ClosedByInterruptException _) {
@@ -43,7 +39,7 @@ final class SnapshotFile {
 
   private static void throwUnlessPlainFile(Path file, String name) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new CommandFailedException(name + " is a folder: name a snapshot, or the file member/snap/db in etcd's data folder");
+      throw new CommandFailedException(name + " is a folder: start etcd on it, and import the file of 'etcdctl snapshot save'");
     }
     if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new CommandFailedException(name + " is not a regular file: save the snapshot in a file first");

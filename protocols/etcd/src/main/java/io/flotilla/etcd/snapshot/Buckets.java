@@ -9,18 +9,21 @@ import java.util.OptionalLong;
  * What etcd keeps in its database. Numbers are big-endian.
  *
  * <pre>
+ * auth   authEnabled                                    1 if clients must authenticate
  * key    REVISION '_' NUMBER, and 't' for a deletion    the KeyValue of each change
  * lease  ID                                             the StoredLease
  * meta   the names below                                the revision of the last compaction
  * </pre>
  */
 final class Buckets {
+  static final String AUTH = "auth";
+  static final String AUTH_ENABLED = "authEnabled";
   static final String KEY = "key";
   static final String LEASE = "lease";
   static final String META = "meta";
-  /** In ascending order. The other buckets are about the members and their users, and stay empty. */
+  /** In ascending order. Those about the members and their users stay empty. */
   static final List<String> ALL =
-      List.of("alarm", "auth", "authRoles", "authUsers", "cluster", KEY, LEASE, "members", "members_removed", META);
+      List.of("alarm", AUTH, "authRoles", "authUsers", "cluster", KEY, LEASE, "members", "members_removed", META);
   static final List<String> COMPACTION_KEYS = List.of("finishedCompactRev", "scheduledCompactRev");
 
   private static final int REVISION_BYTES = 2 * Long.BYTES + 1;

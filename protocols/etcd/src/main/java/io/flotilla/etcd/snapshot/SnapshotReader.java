@@ -42,6 +42,7 @@ public final class SnapshotReader implements Closeable {
   /** An empty store is at revision 1. */
   private long revision = 1;
   private long keys;
+  private boolean hasAuthentication;
 
   private SnapshotReader(MemorySegment file, SortedSpool spool, LongConsumer onRead) throws IOException {
     this.spool = spool;
@@ -52,6 +53,7 @@ public final class SnapshotReader implements Closeable {
       checkHash(file);
     }
     BoltReader bolt = new BoltReader(file);
+    bolt.visitBackwards(Buckets.AUTH, element -> onAuth(element, bolt.valueOf(element)));
     bolt.visitBackwards(Buckets.META, element -> onMeta(element, bolt.valueOf(element)));
     bolt.visitBackwards(Buckets.LEASE, element -> onLease(element, bolt.valueOf(element)));
     bolt.visitBackwards(Buckets.KEY, element -> onChange(element, bolt.valueOf(element)));
@@ -106,6 +108,12 @@ public final class SnapshotReader implements Closeable {
       throw new InterruptedIOException("stopped");
     }
     onRead.accept(bytes);
+  }
+
+  private void onAuth(BoltReader.Element element, byte[] value) {
+    if (Buckets.AUTH_ENABLED.equals(new String(element.key(), ISO_8859_1))) {
+      hasAuthentication = Arrays.equals(value, new byte[] {1});
+    }
   }
 
   /** A compaction may have removed the last change. */
@@ -166,6 +174,11 @@ public final class SnapshotReader implements Closeable {
   /** Without a hash, damage within a key or a value cannot be found. */
   public boolean hasHash() {
     return hasHash;
+  }
+
+  /** Whether the etcd admitted only its users. */
+  public boolean hasAuthentication() {
+    return hasAuthentication;
   }
 
   /** The leases, and then the keys in ascending order. Empty after the last. */
