@@ -148,7 +148,9 @@ final class Player implements AutoCloseable {
   }
 
   private List<String> argumentsOf(Exchange exchange) {
-    return Stream.of(exchange.command().split(" ")).map(this::expand).toList();
+    // Before 2.0.0, naming the folder of a snapshot as --log-dir accepted the lack of logs. Now only an option that names the loss does.
+    String command = exchange.command().replaceFirst("^zk import (\\S+) --log-dir \\1\\b", "$0 --without-last-writes");
+    return Stream.of(command.split(" ")).map(this::expand).toList();
   }
 
   private Answer runHere(Exchange exchange) {

@@ -89,7 +89,7 @@ class MoveDataTest {
 
   @Test
   void subtreesJoinAUsedTreeAndGoBackToZooKeeper() throws Exception {
-    Map<String, Seen> original = fillRealZooKeeper();
+    Map<String, Seen> original = fillRealZooKeeper("/zookeeper/quota/a");
     Map<String, Seen> exported;
     long lastZxid;
     try (ZooKeeperCluster cluster = ZooKeeperCluster.start(folder.resolve("cluster"), 1, LocalCluster.PATIENT)) {
@@ -98,10 +98,11 @@ class MoveDataTest {
       CompletableFuture<String> created = new CompletableFuture<>();
       client.exists("/queue/large-0000000004", event -> created.complete(event.getType().name()));
       assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/none")).contains("'/none'", "does not have it");
-      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/no/parent")).contains("'/no/parent'");
+      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/queue", "--into", "/no/parent")).contains("'/no/parent'");
+      assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/old")).contains("--without-quotas");
 
       assertThat(succeed(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/queue").out()).contains("Imported 6 znodes");
-      succeed(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/old");
+      succeed(nodes, "zk", "import", "data", "--log-dir", "logs", "--into", "/old", "--without-quotas");
 
       assertThat(fail(nodes, "zk", "import", "data", "--log-dir", "logs", "--from", "/queue")).contains("exists already");
       assertThat(created).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("NodeCreated");
@@ -154,7 +155,7 @@ class MoveDataTest {
   }
 
   /** Returns the znodes as they are once the ephemeral one is gone. */
-  private Map<String, Seen> fillRealZooKeeper() throws Exception {
+  private Map<String, Seen> fillRealZooKeeper(String... morePaths) throws Exception {
     System.setProperty("zookeeper.extendedTypesEnabled", "true");
     FileTxnSnapLog files = new FileTxnSnapLog(folder.resolve("logs").toFile(), folder.resolve("data").toFile());
     ZooKeeperServer server = new ZooKeeperServer(files, 2_000, "");
@@ -165,6 +166,9 @@ class MoveDataTest {
       server.takeSnapshot();
       changeAtRandom(client, new Random(2));
       createEachKind(client);
+      for (String path : morePaths) {
+        client.create(path, null, OPEN_ACL_UNSAFE, PERSISTENT);
+      }
       assertThat(Cli.run(folder, "zk", "import", "data", "--log-dir", "logs").err()).contains("ZooKeeper is still running");
       Map<String, Seen> znodes = read(client);
       znodes.remove("/queue/owner");

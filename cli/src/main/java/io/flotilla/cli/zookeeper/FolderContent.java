@@ -87,6 +87,12 @@ final class FolderContent {
     return ephemerals;
   }
 
+  /** Quotas are stored outside the subtree that they limit. */
+  boolean losesQuotas() {
+    DataNode ownQuotas = source.tree().getNode(move.from().equals(Paths.ROOT) ? Paths.QUOTA : Paths.QUOTA + move.from());
+    return !move.isWholeTree() && ownQuotas != null && !ownQuotas.getChildren().isEmpty();
+  }
+
   /** What behaves differently from now on, in sentences. */
   List<String> warnings(long maxAnswerBytes) {
     List<String> warnings = new ArrayList<>();
@@ -97,10 +103,6 @@ final class FolderContent {
                 .formatted(bytes, maxAnswerBytes)));
       }
     });
-    DataNode ownQuotas = source.tree().getNode(move.from().equals(Paths.ROOT) ? Paths.QUOTA : Paths.QUOTA + move.from());
-    if (!move.isWholeTree() && ownQuotas != null && !ownQuotas.getChildren().isEmpty()) {
-      warnings.add("The subtree's quotas are not imported. Set them again with zkCli's setquota.");
-    }
     if (!unknownSchemes.isEmpty()) {
       warnings.add("ACL entries with these schemes are kept, but apply to no client: %s."
           .formatted(Printable.line(String.join(", ", unknownSchemes))));

@@ -7,7 +7,6 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.zip.Adler32;
 
@@ -21,25 +20,38 @@ final class LogRecords {
   private static final ValueLayout.OfLong CHECKSUM = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
   private static final ValueLayout.OfInt LENGTH = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
+  /** What follows the readable records. */
+  sealed interface Tail {
+    record Clean() implements Tail {}
+
+    /** The start of one more record, as after a crash or an interrupted copy. */
+    record Torn() implements Tail {}
+
+    /** An unreadable record at this position, with data after it. */
+    record Damaged(long position) implements Tail {}
+  }
+
   private final MemorySegment log;
 
   private LogRecords(MemorySegment log) {
     this.log = log;
   }
 
-  /** The position of the first unreadable record, unless a crash during its write explains it. */
-  static OptionalLong findDamage(Path file) throws IOException {
+  static Tail tailOf(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file); Arena arena = Arena.ofConfined()) {
-      return new LogRecords(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)).findDamage();
+      return new LogRecords(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)).tail();
     }
   }
 
-  private OptionalLong findDamage() {
-    long start = FILE_HEADER_BYTES;
+  private Tail tail() {
+    long start = Math.min(FILE_HEADER_BYTES, log.byteSize());
     while (isFramed(start)) {
       start = endOf(start) + 1;
     }
-    return isLast(start) ? OptionalLong.empty() : OptionalLong.of(start);
+    if (hasOnlyZerosFrom(start)) {
+      return new Tail.Clean();
+    }
+    return isLast(start) ? new Tail.Torn() : new Tail.Damaged(start);
   }
 
   /** A length that is too large covers the later records, so zeros after the record's end are no proof. */

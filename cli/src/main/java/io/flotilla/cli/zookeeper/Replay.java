@@ -33,6 +33,7 @@ final class Replay implements Closeable {
   private static final String ADVICE = "Check --log-dir, or use the folder of another server of the ensemble.";
 
   private final ZooKeeperFolder folder;
+  private final boolean mayLackLastWrites;
   private final Consumer<String> notes;
   private final Path scratch;
   private final Path copies;
@@ -41,11 +42,12 @@ final class Replay implements Closeable {
   record Result(DataTree tree, Set<Long> sessions, long zxid) {}
 
   /** {@code notes} gets sentences for the user. */
-  Replay(ZooKeeperFolder folder, Consumer<String> notes) throws IOException {
+  Replay(ZooKeeperFolder folder, boolean mayLackLastWrites, Consumer<String> notes) throws IOException {
     if (System.getProperty("jute.maxbuffer") == null) {
       System.setProperty("jute.maxbuffer", Integer.toString(MAX_RECORD_BYTES));
     }
     this.folder = folder;
+    this.mayLackLastWrites = mayLackLastWrites;
     this.notes = notes;
     scratch = Files.createTempDirectory("flotilla-zk-import-"); // has the mode 0700
     copies = Files.createDirectory(scratch.resolve(ZooKeeperFolder.VERSION_FOLDER));
@@ -53,6 +55,9 @@ final class Replay implements Closeable {
 
   /** A crash can leave the latest snapshot incomplete. An older one with its logs then gives the same tree. */
   Result run() throws IOException, InterruptedException {
+    if (folder.logs().isEmpty()) {
+      throwUnlessLastWritesMayBeLost(folder.logFolder() + " has no transaction log");
+    }
     for (DataFile snapshot : folder.snapshots().reversed()) {
       Optional<Result> result = from(Optional.of(snapshot));
       if (result.isPresent()) {
@@ -97,11 +102,24 @@ final class Replay implements Closeable {
     }
   }
 
+  /** In an earlier log, a torn record is from a crash that the server has recovered from. */
   private void requireUndamaged(DataFile log) throws IOException {
-    LogRecords.findDamage(copies.resolve(log.name())).ifPresent(position -> {
+    LogRecords.Tail tail = LogRecords.tailOf(copies.resolve(log.name()));
+    if (tail instanceof LogRecords.Tail.Damaged(long position)) {
       throw new CommandFailedException("%s is damaged at byte %s: data follows a record that cannot be read. %s"
           .formatted(log.path(), position, ADVICE));
-    });
+    }
+    if (tail instanceof LogRecords.Tail.Torn && log.equals(folder.logs().getLast())) {
+      throwUnlessLastWritesMayBeLost(log.path() + " ends within a record, as after a crash or an interrupted copy");
+    }
+  }
+
+  /** The latest writes are only in the logs. Without them, the import would silently load an old tree. */
+  private void throwUnlessLastWritesMayBeLost(String finding) {
+    if (!mayLackLastWrites) {
+      throw new CommandFailedException("%s, so the last writes may be missing. %s Or accept the loss with --without-last-writes."
+          .formatted(finding, ADVICE));
+    }
   }
 
   private Optional<Result> skip(DataFile snapshot, String reason) {
@@ -128,10 +146,12 @@ final class Replay implements Closeable {
   private final class Run {
     private final FileTxnSnapLog files = new FileTxnSnapLog(scratch.toFile(), scratch.toFile());
     private final DataTree tree = new DataTree();
+    private final long snapshotZxid;
     private final boolean hasSnapshot;
     private long lastZxid;
 
     Run(long snapshotZxid, boolean hasSnapshot) throws IOException {
+      this.snapshotZxid = snapshotZxid;
       this.lastZxid = snapshotZxid;
       this.hasSnapshot = hasSnapshot;
     }
@@ -145,7 +165,15 @@ final class Replay implements Closeable {
         files.fastForwardFromEdits(tree, sessions, listener);
       }
       requireNoGapBefore(Long.MAX_VALUE);
+      if (haveLogsEndedEarlier()) {
+        throwUnlessLastWritesMayBeLost("the logs in %s end before snapshot.%x".formatted(folder.logFolder(), snapshotZxid));
+      }
       return new Result(tree, sessions.keySet(), lastZxid);
+    }
+
+    /** The server has then written its logs elsewhere. The first zxid of an epoch is no transaction, so it proves nothing. */
+    private boolean haveLogsEndedEarlier() {
+      return lastZxid == snapshotZxid && ZxidUtils.getCounterFromZxid(snapshotZxid) != 0 && files.getLastLoggedZxid() < snapshotZxid;
     }
 
     boolean isInSnapshot() {

@@ -49,6 +49,12 @@ final class ZkImportCommand implements Callable<Integer> {
   @Option(names = "--into", paramLabel = "PATH", description = "its new path, which must not exist (default: that of --from)")
   private Optional<String> into = Optional.empty();
 
+  @Option(names = "--without-last-writes", description = "accept a snapshot without its logs, or a log whose last record is torn")
+  private boolean mayLackLastWrites;
+
+  @Option(names = "--without-quotas", description = "accept that a subtree loses its quotas")
+  private boolean mayLackQuotas;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
@@ -94,8 +100,12 @@ final class ZkImportCommand implements Callable<Integer> {
 
   private FolderContent read(ZooKeeperFolder folder, SubtreeMove move, TreeCalls.State state) throws IOException, InterruptedException {
     FolderContent content;
-    try (Replay replay = new Replay(folder, this::say)) {
+    try (Replay replay = new Replay(folder, mayLackLastWrites, this::say)) {
       content = new FolderContent(replay.run(), move, state.containerDelayMillis(), System.currentTimeMillis());
+    }
+    if (content.losesQuotas() && !mayLackQuotas) {
+      throw new CommandFailedException("The subtree has quotas, which cannot be imported with it. Add --without-quotas, and set them again "
+          + "with zkCli's setquota.");
     }
     for (SavedZnode znode : content.znodes()) {
       Optional<String> problem = znode.problem().map(znode::describe).or(() -> state.limits().problemOf(znode));

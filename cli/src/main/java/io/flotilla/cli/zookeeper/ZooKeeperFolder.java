@@ -41,12 +41,6 @@ record ZooKeeperFolder(Path snapshotFolder, Path logFolder, List<DataFile> snaps
       throw new CommandFailedException(("%s has no snapshot and no log of ZooKeeper: must be the dataDir from zoo.cfg, "
           + "which has the folder %s").formatted(dataDir, VERSION_FOLDER));
     }
-    // The latest writes are only in the logs. Without them, the import would silently load an old tree.
-    boolean acceptsNoLogs = logDir.isPresent() && Files.isSameFile(folder.logFolder, snapshotFolder);
-    if (folder.logs.isEmpty() && !acceptsNoLogs) {
-      throw new CommandFailedException(("%s has no transaction log. Name the dataLogDir from zoo.cfg with --log-dir. "
-          + "To import only the snapshot, without later writes, name DATA_DIR there.").formatted(folder.logFolder));
-    }
     folder.requireStopped();
     return folder;
   }

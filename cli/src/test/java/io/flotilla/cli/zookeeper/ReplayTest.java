@@ -136,14 +136,14 @@ class ReplayTest {
   }
 
   @Test
-  void aLastRecordThatACrashHasTornIsLeftOut() throws Exception {
+  void aTornLastRecordIsLeftOutOnlyOnRequest() throws Exception {
     int second = afterRecord("log.5", FIRST_RECORD);
     int end = afterRecord("log.5", second);
     for (int length : List.of(end - 1, second + 30, second + 10, second + 6)) {
       cut("log.5", length);
-      assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo(5);
+      assertLacksLastWrites("log.5 ends within a record", 5);
       cut("log.5", 1_000);
-      assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo(5);
+      assertLacksLastWrites("log.5 ends within a record", 5);
     }
   }
 
@@ -165,7 +165,23 @@ class ReplayTest {
     delete("log.1", "log.3", "log.5");
 
     assertRefused(dataDir, "--log-dir");
-    assertThat(read(dataDir, Optional.of(dataDir)).zxid()).isEqualTo(4);
+    assertThatThrownBy(() -> read(dataDir, Optional.of(dataDir))).hasMessageContaining("has no transaction log");
+    assertLacksLastWrites("has no transaction log", 4);
+  }
+
+  /** A dataDir keeps its old logs when zoo.cfg gets a dataLogDir. */
+  @Test
+  void logsThatEndBeforeTheSnapshotAreReadOnlyOnRequest() throws Exception {
+    delete("log.3", "log.5");
+
+    assertLacksLastWrites("end before snapshot.4", 4);
+  }
+
+  @Test
+  void logsMayEndAtTheSnapshot() throws Exception {
+    delete("log.5");
+
+    assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo(4);
   }
 
   @Test
@@ -207,8 +223,15 @@ class ReplayTest {
   }
 
   private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {
-    try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), notes::add)) {
+    try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), false, notes::add)) {
       return new FolderContent(replay.run(), SubtreeMove.WHOLE_TREE, 1, NOW_MILLIS);
+    }
+  }
+
+  private void assertLacksLastWrites(String reason, long zxid) throws IOException, InterruptedException {
+    assertThatThrownBy(() -> read(dataDir, Optional.empty())).hasMessageContainingAll(reason, "--without-last-writes");
+    try (Replay replay = new Replay(ZooKeeperFolder.open(dataDir, Optional.empty()), true, notes::add)) {
+      assertThat(replay.run().zxid()).isEqualTo(zxid);
     }
   }
 
