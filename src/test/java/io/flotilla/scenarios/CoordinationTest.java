@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cli.common.Processes;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
 import io.flotilla.kv.client.KvClients;
@@ -16,16 +17,20 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leases, locks and watches on real nodes, through HTTP, the command line and the Java client. */
@@ -34,6 +39,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("store")
 class CoordinationTest {
+  /** It starts an orphan, a child without the environment, and one in another process group. */
+  private static final String COMMAND_WITH_CHILDREN = """
+      echo $$ > members
+      (sleep 600 & echo $! >> members)
+      env -i sleep 600 & echo $! >> members
+      timeout 600 sleep 600 & echo $! >> members
+      echo $PPID > lock
+      wait
+      """;
+
   private LocalCluster cluster;
 
   @BeforeAll
@@ -118,6 +133,54 @@ class CoordinationTest {
       assertThat(command.waitFor()).isEqualTo(1);
       assertThat(output).content().contains("the lock 'job' is lost");
     }
+  }
+
+  /** The shell on the terminal outlives {@code flotilla lock}, so no process gets SIGHUP. */
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc and util-linux's script")
+  void aCommandOnATerminalCanAskAndEndsWhenTheLockIsKilled(@TempDir Path folder) throws IOException, InterruptedException {
+    Cli.script(folder, ":"); // It writes ./flotilla.
+    Files.writeString(folder.resolve("command"), "read -r answer < /dev/tty; echo \"got $answer\"\n" + COMMAND_WITH_CHILDREN);
+    Path output = folder.resolve("output");
+    Process terminal = new ProcessBuilder("script", "-qfc",
+        "sleep 600 & echo $! > neighbour; ./flotilla lock asking --endpoint %s -- sh command; wait".formatted(cluster.url("n1")), "/dev/null")
+        .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try (Writer keyboard = terminal.outputWriter(StandardCharsets.UTF_8)) {
+      keyboard.append("yes\n").flush();
+      Await.until("the command has read the terminal", () -> Files.readString(output).contains("got yes"));
+
+      killLockAndExpectItsCommandToEnd(folder);
+
+      assertThat(processesIn(folder.resolve("neighbour"))).singleElement().matches(Processes::isAlive);
+    } finally {
+      terminal.destroyForcibly();
+      processesIn(folder.resolve("neighbour")).forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
+  void aCommandWithoutATerminalEndsWhenTheLockIsKilled(@TempDir Path folder) throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("command"), COMMAND_WITH_CHILDREN);
+    Cli.script(folder, "setsid ./flotilla lock silent --endpoint %s -- sh command &".formatted(cluster.url("n1")));
+
+    killLockAndExpectItsCommandToEnd(folder);
+  }
+
+  private static void killLockAndExpectItsCommandToEnd(Path folder) throws IOException {
+    Await.until("the command has started its children", () -> Files.exists(folder.resolve("lock")) && Files.size(folder.resolve("lock")) > 0);
+    List<ProcessHandle> members = processesIn(folder.resolve("members"));
+    try {
+      assertThat(members).hasSize(4);
+      processesIn(folder.resolve("lock")).forEach(ProcessHandle::destroyForcibly);
+      Await.until("the command and its children have ended", () -> members.stream().noneMatch(Processes::isAlive));
+    } finally {
+      members.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private static List<ProcessHandle> processesIn(Path file) throws IOException {
+    return Files.readAllLines(file).stream().flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream()).toList();
   }
 
   private BufferedReader stream(String node, String more) throws IOException {

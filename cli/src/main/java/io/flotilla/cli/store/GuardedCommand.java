@@ -34,12 +34,14 @@ final class GuardedCommand implements AutoCloseable {
 
   private final Process process;
   private final String mark;
-  private final Optional<Process> watchdog;
+  private final boolean hasOwnGroup;
+  private final Watchdog watchdog;
   private final Set<ProcessHandle> signalled = new HashSet<>();
 
-  private GuardedCommand(Process process, String lease, Optional<Process> watchdog) {
+  private GuardedCommand(Process process, String mark, boolean hasOwnGroup, Watchdog watchdog) {
     this.process = process;
-    this.mark = LEASE + "=" + lease;
+    this.mark = mark;
+    this.hasOwnGroup = hasOwnGroup;
     this.watchdog = watchdog;
   }
 
@@ -53,8 +55,11 @@ final class GuardedCommand implements AutoCloseable {
     builder.environment().putAll(environment);
     Optional.ofNullable(System.getProperty(CALLERS_LOCALE))
         .ifPresent(locale -> builder.environment().compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale));
+    String mark = LEASE + "=" + environment.get(LEASE);
+    Watchdog watchdog = Watchdog.start(mark);
     Process process = builder.start();
-    return new GuardedCommand(process, environment.get(LEASE), setsid.isPresent() ? Optional.of(watchdog(setsid.get(), process)) : Optional.empty());
+    watchdog.guard(process);
+    return new GuardedCommand(process, mark, setsid.isPresent(), watchdog);
   }
 
   /** The JVM passes on only what its locale can encode. A shell can produce any bytes. */
@@ -77,12 +82,6 @@ final class GuardedCommand implements AutoCloseable {
       }
     }
     return quoted.append('\'').toString();
-  }
-
-  /** Kills the group if this process is killed. The watchdog sees the end of its input then. */
-  private static Process watchdog(String setsid, Process leader) throws IOException {
-    return new ProcessBuilder(setsid, "/bin/sh", "-c", "read -r line || kill -s KILL -- -" + leader.pid())
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
   CompletableFuture<Process> onExit() {
@@ -120,16 +119,16 @@ final class GuardedCommand implements AutoCloseable {
 
   /** A daemon has left the group on purpose. It stays if the command has ended by itself, because starting it may be the command's job. */
   private List<ProcessHandle> members(boolean withDaemons) {
-    OptionalLong group = watchdog.isPresent() ? OptionalLong.of(process.pid()) : Processes.groupOf(ProcessHandle.current());
+    OptionalLong group = hasOwnGroup ? OptionalLong.of(process.pid()) : Processes.groupOf(ProcessHandle.current());
     Stream<ProcessHandle> orphans = ProcessHandle.allProcesses().filter(other -> {
       boolean isInGroup = group.isPresent() && Processes.groupOf(other).equals(group);
-      return (isInGroup && watchdog.isPresent()) || ((isInGroup || withDaemons) && Processes.hasInEnvironment(other, mark));
+      return (isInGroup && hasOwnGroup) || ((isInGroup || withDaemons) && Processes.hasInEnvironment(other, mark));
     });
     return Stream.of(Stream.of(process.toHandle()), process.descendants(), orphans).flatMap(some -> some).distinct().toList();
   }
 
   @Override
   public void close() {
-    watchdog.ifPresent(dog -> dog.toHandle().destroyForcibly());
+    watchdog.dismiss();
   }
 }

@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example: flotilla lock backup -- tar czf data.tgz data", "The command gets FLOTILLA_TOKEN and FLOTILLA_LEASE in its environment.",
       "After SIGTERM or Ctrl-C, the command and its children get SIGTERM, and the lock is held until they have exited.",
       "If the lock is lost, they get SIGTERM, and SIGKILL after a tenth of the TTL. So do children that outlast the command.",
+      "If this process is killed, they all get SIGKILL.",
       "Exit status: that of the command, or 1 if the lock is lost."})
 public final class LockCommand implements Callable<Integer> {
   private static final Duration REVOKE_LIMIT = Duration.ofSeconds(2);
