@@ -27,6 +27,7 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
@@ -128,7 +129,7 @@ final class JobFrontend implements ServiceFrontend {
         : WorkFolder.within(Path.of(settings.directory()), id, dataFolder);
     TaskEnvironment environment = new TaskEnvironment(settings, id, folder, store, () -> diskFloor(node));
     try {
-      return new NodeTaskRunner(client, environment, dataFolder.resolve(JAR_JOBS),
+      return new NodeTaskRunner(client, environment, PrivateFolders.create(dataFolder.resolve(JAR_JOBS)),
           () -> capacity(node, memoryBytes).taskMemoryBytes(), node::folderLevel);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);

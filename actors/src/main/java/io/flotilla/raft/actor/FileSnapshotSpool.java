@@ -1,5 +1,6 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.persistence.StoredContent;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +28,7 @@ public final class FileSnapshotSpool implements SnapshotSpool {
 
   @Override
   public long write(long offset, byte[] data) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
+    PrivateFolders.create(file.toAbsolutePath().getParent());
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (offset > channel.size()) {
         throw new IOException("%s ends at %d, before the chunk at %d".formatted(file, channel.size(), offset));

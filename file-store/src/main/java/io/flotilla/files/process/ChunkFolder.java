@@ -10,6 +10,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.os.CarrierLimit;
 import io.flotilla.os.DurableFiles;
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.os.SyncProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -213,8 +214,7 @@ public final class ChunkFolder implements ChunkDisk {
   private synchronized void createDurably(Path folder) throws IOException {
     for (Path missing : List.of(root, folder)) {
       if (!Files.isDirectory(missing)) {
-        Files.createDirectory(missing);
-        DurableFiles.sync(missing.getParent());
+        PrivateFolders.create(missing); // The root may be a mount point that other accounts can enter.
       }
     }
   }

@@ -6,6 +6,7 @@ import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,16 @@ class ChunkFolderTest {
     assertThat(ChunkFolder.open(root).list()).containsExactly(257L);
     assertThat(root.resolve("1/1.chunk.new")).doesNotExist();
     assertThat(foreign).allSatisfy(name -> assertThat(root.resolve(name)).exists());
+  }
+
+  /** The root may be a mount point, which every account can enter. */
+  @Test
+  void otherAccountsCannotReadAChunk() throws IOException {
+    try (ChunkDisk.Replacement file = ChunkFolder.open(root).replace(1)) {
+      file.publish();
+    }
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("1")))).isEqualTo("rwx------");
   }
 
   @Test

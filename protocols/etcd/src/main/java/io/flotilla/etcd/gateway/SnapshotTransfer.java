@@ -13,10 +13,10 @@ import io.flotilla.etcd.store.Saved;
 import io.flotilla.etcd.wire.ClusterMessages.SnapshotResponse;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.traffic.Refusal;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -107,7 +107,7 @@ final class SnapshotTransfer {
   }
 
   private CompletionStage<Void> save(EtcdBackup backup) {
-    CompletionStage<SnapshotWriter> opened = onDisk(() -> new SnapshotWriter(Files.createDirectories(folder), backup.revision()));
+    CompletionStage<SnapshotWriter> opened = onDisk(() -> new SnapshotWriter(PrivateFolders.create(folder), backup.revision()));
     CompletionStage<Void> sent = opened
         .thenCompose(writer -> copyDeletions(backup, writer, Position.startOf(backup.revision()))
             .thenCompose(_ -> copy(backup, writer, backup.nextPage())).thenApply(_ -> writer))
