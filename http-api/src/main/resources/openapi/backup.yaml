@@ -301,6 +301,27 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/restore/raise:
+    post:
+      operationId: raiseVersions
+      tags: [backup]
+      summary: Raise the versions of registers or objects, after copies of the data folders were restored
+      security: [token: [admin]]
+      parameters:
+        - name: name
+          in: query
+          required: true
+          description: '`registers`, or from level 8 `files`.'
+          schema: {type: string, examples: [registers]}
+      responses:
+        '200':
+          description: The number at which the versions continue.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RevisionResult'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/restore/open:
     post:
       operationId: openAfterRestore

@@ -122,6 +122,22 @@ paths:
         '409': {$ref: '#/components/responses/Conflict', description: 'The attempt was aborted or has other znodes, or the subtree has no place.'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/zookeeper/restored:
+    post:
+      operationId: raiseZxid
+      tags: [zookeeper-import]
+      summary: End all sessions, and raise the zxid, after copies of the data folders were restored
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NextZxid'}
+      responses:
+        '200': {$ref: '#/components/responses/TreeImport'}
+        '409': {$ref: '#/components/responses/Conflict', description: The cluster is below level 8.}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/zookeeper/export/{nonce}:
     parameters:
       - name: nonce
@@ -204,6 +220,11 @@ components:
       properties:
         target: {type: string, description: The path of the subtree's top znode.}
         nonce: {type: integer, format: int64, description: 'A random number, the same in each retry of the request.'}
+    NextZxid:
+      type: object
+      required: [zxid]
+      properties:
+        zxid: {type: integer, format: int64, description: 'The tree continues here. If it has reached this zxid, the request changes nothing.'}
     TreeExportPosition:
       type: object
       properties:

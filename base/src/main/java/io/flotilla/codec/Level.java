@@ -30,7 +30,8 @@ package io.flotilla.codec;
  * The reservation of a waiting request lasts longer as its claim ages.
  *
  * <p>Level 8: A session refuses a different write with a used sequence number. A job may name an encoding. A job lists the keys that it
- * writes, and below this level a failed job deletes none.
+ * writes, and below this level a failed job deletes none. A lifecycle rule can keep an upload beyond its lifetime. After a return
+ * to copies of the data folders, the zxid and the ids of objects' versions can be raised.
  */
 public final class Level {
   /** The level of every group until it is raised. */

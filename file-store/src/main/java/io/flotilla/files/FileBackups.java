@@ -85,6 +85,11 @@ public final class FileBackups {
     return calls.namespace().execute(load, NamespaceReply.LoadState.class);
   }
 
+  /** See {@link NamespaceCommand.RaiseIndex}. */
+  NamespaceReply.Done raiseIndex(long index) {
+    return calls.namespace().execute(new NamespaceCommand.RaiseIndex(index), NamespaceReply.Done.class);
+  }
+
   /** Stores pieces that a load has reported as missing. */
   public void store(UUID backup, List<PieceBytes> pieces) {
     Queue<PieceBytes> left = new ConcurrentLinkedQueue<>(pieces);

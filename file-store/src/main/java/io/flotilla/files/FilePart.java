@@ -63,6 +63,11 @@ public final class FilePart implements BackupPart {
     });
   }
 
+  @Override
+  public CompletionStage<?> raiseNumbers(long unusedNumber) {
+    return run(() -> backups.raiseIndex(unusedNumber));
+  }
+
   private static NamespaceCommand.LoadVersions commandOf(Load load) {
     List<SavedRecord> records =
         load.records().stream().map(record -> PartRefusal.decode(SavedRecord.CODEC, record)).toList();

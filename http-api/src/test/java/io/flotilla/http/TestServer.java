@@ -186,7 +186,7 @@ final class TestServer implements AutoCloseable {
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
-    ClusterParts parts = new ClusterParts(() -> List.of(new RegisterPart(registers, (_, _, _) -> registers.list())),
+    ClusterParts parts = new ClusterParts(() -> List.of(new RegisterPart(registers, (_, _) -> registers.list())),
         Set::of);
     BackupNotesClient notes = new BackupNotesClient(NO_GROUPS);
     List<Route> routes = Stream.of(

@@ -3,6 +3,7 @@ package io.flotilla.cluster.node;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -58,4 +59,12 @@ public interface BackupPart {
   CompletionStage<Pages> save(UUID id);
 
   CompletionStage<Loaded> load(Load load);
+
+  /**
+   * Follows a return to copies of the data folders. The numbers that the service gives out continue at this one, as after a load.
+   * A repeated or late call destroys nothing.
+   */
+  default CompletionStage<?> raiseNumbers(long unusedNumber) {
+    return CompletableFuture.failedFuture(PartRefusal.lasting("the part '%s' has no numbers to raise".formatted(name())));
+  }
 }

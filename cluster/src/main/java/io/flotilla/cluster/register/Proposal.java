@@ -11,10 +11,10 @@ record Proposal(RegisterContent content, RegisterReply reply, boolean isWrite) {
    *
    * @param writes the request's earlier attempts that have sent a write, with their replies. Another proposer may have
    *     completed one of them
-   * @param firstVersion that of a new register
+   * @param leastVersion the lowest version that a put may give
    */
   static Proposal of(RegisterRequest request, RegisterContent latest, Ballot ballot,
-      NavigableMap<Ballot, RegisterReply> writes, long firstVersion) {
+      NavigableMap<Ballot, RegisterReply> writes, long leastVersion) {
     Optional<Ballot> completed = latest.marks().stream().filter(writes::containsKey).findFirst();
     if (completed.isPresent()) {
       return unchanged(latest, writes.get(completed.get()));
@@ -25,7 +25,7 @@ record Proposal(RegisterContent content, RegisterReply reply, boolean isWrite) {
     return switch (request) {
       case RegisterRequest.Get _ -> unchanged(latest, read(latest));
       case RegisterRequest.Put put -> mismatch(latest, put.ifVersion()).orElseGet(() -> {
-        long version = latest.hasValue() ? latest.version() + 1 : firstVersion;
+        long version = Math.max(latest.version() + 1, leastVersion);
         return new Proposal(latest.withValue(version, put.value(), ballot), new RegisterReply.Written(version), true);
       });
       case RegisterRequest.Delete delete -> mismatch(latest, delete.ifVersion()).orElseGet(() -> latest.hasValue()

@@ -41,7 +41,7 @@ final class Proposer {
 
   private final RegisterRequest request;
   private final boolean isSweep;
-  private final long firstVersion;
+  private final long leastVersion;
   private final NavigableMap<Ballot, RegisterReply> writes = new TreeMap<>();
   private final Map<AcceptorId, Answer.Holds> holdings = new HashMap<>();
   private final Set<AcceptorId> withoutRoom = new HashSet<>();
@@ -55,10 +55,10 @@ final class Proposer {
   private Reason obstacle = Reason.NO_QUORUM;
 
   /** The request of a sweep is a read that always runs a whole round. */
-  Proposer(RegisterRequest request, boolean isSweep, long firstVersion) {
+  Proposer(RegisterRequest request, boolean isSweep, long leastVersion) {
     this.request = request;
     this.isSweep = isSweep;
-    this.firstVersion = firstVersion;
+    this.leastVersion = leastVersion;
   }
 
   /** Begins an attempt. Its ballot must be above all earlier ones with the same random number. */
@@ -124,7 +124,7 @@ final class Proposer {
 
   /** Even a reply that changes nothing needs an Accept, because it reveals a content that may not be chosen yet. */
   private Step propose(RegisterContent latest) {
-    Proposal next = Proposal.of(request, latest, ballot, writes, firstVersion);
+    Proposal next = Proposal.of(request, latest, ballot, writes, leastVersion);
     boolean needsRoom = next.isWrite() && next.content().hasValue() && writes.isEmpty();
     if (needsRoom && !hasQuorumWithRoom(latest)) {
       return waitForRoom();

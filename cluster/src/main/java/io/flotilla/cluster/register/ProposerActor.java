@@ -23,7 +23,7 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
   sealed interface Command {}
 
   /** The caller must know an epoch already, and must limit the number of its requests. */
-  record Run(RegisterRequest request, boolean isSweep, long firstVersion, long untilNanos,
+  record Run(RegisterRequest request, boolean isSweep, long leastVersion, long untilNanos,
       CompletableFuture<Proposer.Finish> result)
       implements Command {}
 
@@ -44,7 +44,7 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
 
     Running(Run run) {
       this.run = run;
-      this.proposer = new Proposer(run.request(), run.isSweep(), run.firstVersion());
+      this.proposer = new Proposer(run.request(), run.isSweep(), run.leastVersion());
       this.timeouts = run.isSweep() ? SWEEP_DOUBLINGS : 0;
     }
   }

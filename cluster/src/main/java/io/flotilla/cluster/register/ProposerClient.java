@@ -12,7 +12,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,15 +57,11 @@ public final class ProposerClient implements RegisterClient {
     return execute(request, FIRST_VERSION);
   }
 
-  /** For a restore: writes a register that has no value, with this version. */
-  CompletionStage<RegisterReply> create(String name, byte[] value, long version) {
-    return execute(new RegisterRequest.Put(name, value, OptionalLong.of(0)), version);
-  }
-
-  private CompletionStage<RegisterReply> execute(RegisterRequest request, long firstVersion) {
+  /** A put gives its register at least this version. After a restore, that is above all earlier ones. */
+  CompletionStage<RegisterReply> execute(RegisterRequest request, long leastVersion) {
     Optional<RegisterReply> refusal = request.refusal();
     return refusal.isPresent() ? completedFuture(refusal.get())
-        : admit(1, () -> runWithEpoch(request, firstVersion, time.nanos()));
+        : admit(1, () -> runWithEpoch(request, leastVersion, time.nanos()));
   }
 
   @Override
@@ -84,23 +79,23 @@ public final class ProposerClient implements RegisterClient {
         : notApplied(Reason.OVERLOADED);
   }
 
-  private CompletionStage<RegisterReply> runWithEpoch(RegisterRequest request, long firstVersion, long startNanos) {
+  private CompletionStage<RegisterReply> runWithEpoch(RegisterRequest request, long leastVersion, long startNanos) {
     long untilNanos = startNanos + limit.toNanos();
     if (acceptors.epoch().exists()) {
-      return run(request, false, firstVersion, untilNanos).thenApply(Proposer.Finish::reply);
+      return run(request, false, leastVersion, untilNanos).thenApply(Proposer.Finish::reply);
     }
     boolean isLevelTooLow = acceptors.meta().isLevelTooLow();
     if (time.until(untilNanos).isZero() || (isLevelTooLow && time.nanos() - startNanos >= LEVEL_WAIT.toNanos())) {
       return notApplied(isLevelTooLow ? Reason.LEVEL_TOO_LOW : Reason.NO_QUORUM);
     }
     acceptors.refresh();
-    return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, firstVersion, startNanos));
+    return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, leastVersion, startNanos));
   }
 
-  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long firstVersion,
+  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long leastVersion,
       long untilNanos) {
     CompletableFuture<Proposer.Finish> result = new CompletableFuture<>();
-    proposer.tell(new ProposerActor.Run(request, isSweep, firstVersion, untilNanos, result));
+    proposer.tell(new ProposerActor.Run(request, isSweep, leastVersion, untilNanos, result));
     return result;
   }
 

@@ -11,8 +11,10 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /** The registers in a backup. Each is of its own moment. */
@@ -25,17 +27,17 @@ public final class RegisterPart implements BackupPart {
     static final RecordCodec<SavedRegister> CODEC = RecordCodec.of(SavedRegister.class);
   }
 
-  /** Writes a register that does not exist, with this version. */
-  public interface Creator {
-    CompletionStage<RegisterReply> create(String name, byte[] value, long version);
+  /** Writes a register, whose version then is at least this one. */
+  public interface Writer {
+    CompletionStage<RegisterReply> write(RegisterRequest.Put put, long leastVersion);
   }
 
   private final RegisterClient client;
-  private final Creator creator;
+  private final Writer writer;
 
-  public RegisterPart(RegisterClient client, Creator creator) {
+  public RegisterPart(RegisterClient client, Writer writer) {
     this.client = client;
-    this.creator = creator;
+    this.writer = writer;
   }
 
   @Override
@@ -84,17 +86,22 @@ public final class RegisterPart implements BackupPart {
 
   @Override
   public CompletionStage<Loaded> load(Load load) {
+    return inTurns(load.records(), record -> load(PartRefusal.decode(SavedRegister.CODEC, record), load.unusedNumber()))
+        .thenApply(_ -> Loaded.after(load));
+  }
+
+  private static <T> CompletionStage<?> inTurns(List<T> items, Function<T, CompletionStage<Boolean>> step) {
     CompletionStage<?> done = completedFuture(null);
-    for (List<byte[]> some : load.records().stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
-      done = done.thenCompose(_ -> Asks.gather(some.stream()
-          .map(record -> load(PartRefusal.decode(SavedRegister.CODEC, record), load.unusedNumber()))));
+    for (List<T> some : items.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
+      done = done.thenCompose(_ -> Asks.gather(some.stream().map(step)));
     }
-    return done.thenApply(_ -> Loaded.after(load));
+    return done;
   }
 
   /** The former cluster has given out further versions after the backup, so the version jumps. */
   private CompletionStage<Boolean> load(SavedRegister saved, long unusedVersion) {
-    return creator.create(saved.name, saved.value, Math.max(saved.version + 1, unusedVersion)).thenCompose(reply -> {
+    RegisterRequest.Put create = new RegisterRequest.Put(saved.name, saved.value, OptionalLong.of(0));
+    return writer.write(create, Math.max(saved.version + 1, unusedVersion)).thenCompose(reply -> {
       if (reply instanceof RegisterReply.Written) {
         return completedFuture(true);
       }
@@ -106,6 +113,35 @@ public final class RegisterPart implements BackupPart {
           throw PartRefusal.lasting("the register '%s' exists with another value; delete it".formatted(saved.name));
         }
         return true;
+      });
+    });
+  }
+
+  @Override
+  public CompletionStage<?> raiseNumbers(long unusedNumber) {
+    return client.list().thenCompose(reply -> {
+      if (reply instanceof RegisterReply.Listed listed) {
+        return inTurns(listed.names(), name -> raise(name, unusedNumber)).thenApply(_ -> true);
+      }
+      if (reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW))) {
+        return completedFuture(true);
+      }
+      throw refusalOf(reply);
+    });
+  }
+
+  /** The condition keeps the write from undoing that of a client. */
+  private CompletionStage<Boolean> raise(String name, long unusedVersion) {
+    return read(name).thenCompose(found -> {
+      if (found.isEmpty() || found.get().version >= unusedVersion) {
+        return completedFuture(true);
+      }
+      RegisterRequest.Put same = new RegisterRequest.Put(name, found.get().value, OptionalLong.of(found.get().version));
+      return writer.write(same, unusedVersion).thenCompose(reply -> {
+        if (reply instanceof RegisterReply.Written || reply instanceof RegisterReply.VersionMismatch) {
+          return raise(name, unusedVersion);
+        }
+        throw refusalOf(reply);
       });
     });
   }

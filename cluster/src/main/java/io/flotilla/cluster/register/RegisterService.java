@@ -50,7 +50,7 @@ public final class RegisterService implements Service {
 
   @Override
   public List<BackupPart> parts() {
-    return List.of(new RegisterPart(client, client::create));
+    return List.of(new RegisterPart(client, client::execute));
   }
 
   @Override

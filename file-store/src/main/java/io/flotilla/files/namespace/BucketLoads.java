@@ -106,6 +106,11 @@ final class BucketLoads {
     return new NamespaceReply.LoadState(after.versions, after.isDone(), List.of());
   }
 
+  NamespaceReply raiseIndex(long index, Moment now) {
+    indexShift += Math.max(0, index - now.index());
+    return new NamespaceReply.Done();
+  }
+
   private BucketLoad begin(NamespaceCommand.LoadVersions load, Moment now) {
     SavedRecord.SavedBucket bucket = load.bucket();
     buckets.create(bucket.name(), load.maxBuckets(), bucket.createdMillis());

@@ -79,6 +79,7 @@ final class Namespace {
       case NamespaceCommand.EndBackup(var id)        -> pins.end(id);
       case NamespaceCommand.LoadVersions load        -> loads.load(load, now);
       case NamespaceCommand.LoadPiece load           -> loads.note(load, now);
+      case NamespaceCommand.RaiseIndex(long index)   -> loads.raiseIndex(index, now);
       case NamespaceCommand.ChangeMeters(var change) -> changeMeters(change);
       case NamespaceCommand.Repeatable repeatable    -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
       case NamespaceCommand.Attempted attempted      ->

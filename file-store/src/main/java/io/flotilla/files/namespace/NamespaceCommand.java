@@ -122,6 +122,10 @@ public sealed interface NamespaceCommand {
 
   record AbortUpload(ObjectName name, long uploadId) implements Reclaiming {}
 
+  /** Follows a return to copies of the data folders. The ids of later versions and uploads are above this index. */
+  @Since(8)
+  record RaiseIndex(long index) implements Reclaiming {}
+
   /** Sets the pin of a backup, and keeps a view of this moment. It replaces a backup with the same id. */
   @Since(3)
   record BeginBackup(UUID id, Duration lifetime) implements Reclaiming {}

@@ -26,6 +26,7 @@ import io.flotilla.http.Route;
 import io.flotilla.kv.move.ShardAdmin;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -71,6 +72,7 @@ public final class PartRoutes {
         Route.put("/v1/backup/state", RequiredPermission.ADMIN, this::noteBackup),
         Route.get("/v1/backup/parts", RequiredPermission.ADMIN, this::list),
         Route.post("/v1/restore/part", RequiredPermission.ADMIN, this::load),
+        Route.post("/v1/restore/raise", RequiredPermission.ADMIN, this::raise),
         Route.post("/v1/restore/open", RequiredPermission.ADMIN, this::open));
   }
 
@@ -127,8 +129,7 @@ public final class PartRoutes {
 
   private CompletionStage<Response> load(Call call) {
     QueryParameters query = call.query("name", "backup", "after", "last");
-    String name = query.string("name")
-        .orElseThrow(() -> Problem.badRequest("query parameter name: must be given").refused());
+    String name = nameOf(query);
     UUID backup = BackupIds.required(query);
     long after = query.number("after", 0, Long.MAX_VALUE).orElse(0);
     boolean isLast = BackupRoutes.isTrue(query, "last");
@@ -139,6 +140,17 @@ public final class PartRoutes {
           .thenCompose(part -> notes.requireLevel().thenCompose(_ -> part.load(load)))
           .thenApply(loaded -> Answers.json(new LoadedJson(loaded.records(), loaded.isDone(), loaded.missing()))));
     });
+  }
+
+  private CompletionStage<Response> raise(Call call) {
+    String name = nameOf(call.query("name"));
+    long number = ShardAdmin.unusedRevision(Instant.now());
+    return BackupAnswers.ofPart(completedFuture(name).thenApply(parts::named).thenCompose(part -> part.raiseNumbers(number))
+        .thenApply(_ -> Answers.json(Map.of("revision", number))));
+  }
+
+  private static String nameOf(QueryParameters query) {
+    return query.string("name").orElseThrow(() -> Problem.badRequest("query parameter name: must be given").refused());
   }
 
   private static List<byte[]> recordsOf(String part, byte[] body) {

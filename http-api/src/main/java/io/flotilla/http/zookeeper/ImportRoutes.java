@@ -35,7 +35,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** {@code /v1/zookeeper/import}: the steps that load a tree or a subtree. Each may be repeated, on any node. */
+/** The steps that load a tree or a subtree, and the one that follows a return to copies of the data folders. Each may be repeated, on any node. */
 public final class ImportRoutes {
   private static final String PATH = "/v1/zookeeper/import";
   private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -77,7 +77,8 @@ public final class ImportRoutes {
         Route.post(PATH + "/{attempt}/subtree", RequiredPermission.ADMIN, this::beginSubtree),
         Route.post(PATH + "/{attempt}/znodes", RequiredPermission.ADMIN, this::load),
         Route.post(PATH + "/{attempt}/finish", RequiredPermission.ADMIN, this::finish),
-        Route.delete(PATH + "/{attempt}", RequiredPermission.ADMIN, this::giveUp));
+        Route.delete(PATH + "/{attempt}", RequiredPermission.ADMIN, this::giveUp),
+        Route.post("/v1/zookeeper/restored", RequiredPermission.ADMIN, this::raiseZxid));
   }
 
   private CompletionStage<Response> state(Call call) {
@@ -154,6 +155,18 @@ public final class ImportRoutes {
     call.query();
     long attempt = attemptOf(call);
     return answer(call, () -> imports.giveUp(attempt));
+  }
+
+  /** The client chooses the zxid. Otherwise a late copy of its request would end the new sessions too. */
+  private CompletionStage<Response> raiseZxid(Call call) {
+    return bodies.readObject(call, List.of("zxid"), body -> {
+      long zxid = body.number("zxid", 0, SavedZnode.MAX_ZXID);
+      if (folderLevel.getAsInt() < TreeCommand.RaiseZxid.LEVEL) {
+        return CompletableFuture.completedFuture(conflict("raising the zxid needs level %d; run: flotilla upgrade finish"
+            .formatted(TreeCommand.RaiseZxid.LEVEL)));
+      }
+      return answer(call, () -> imports.raiseZxid(zxid));
+    });
   }
 
   private static long attemptOf(Call call) {

@@ -51,4 +51,14 @@ public record TreeImports(TreeClient tree, Duration limit) {
   public CompletionStage<TreeOutcome> giveUp(long attempt) {
     return tree.send(new TreeCommand.GiveUpImport(attempt), true, limit);
   }
+
+  /** Ends all sessions of a tree that has come back with copies of the data folders, and lets it continue at this zxid. */
+  public CompletionStage<TreeOutcome> raiseZxid(long zxid) {
+    return tree.send(new TreeCommand.RaiseZxid(zxid), true, limit).thenCompose(outcome -> {
+      if (outcome instanceof TreeOutcome.Replied(TreeReply.Summary summary)) {
+        return summary.zxid() < zxid ? raiseZxid(zxid) : state();
+      }
+      return CompletableFuture.completedFuture(outcome);
+    });
+  }
 }

@@ -86,6 +86,19 @@ final class Lifecycle {
     return new TreeReply.Done();
   }
 
+  /** The zxid rises last, because it shows a repeated command that nothing is left to do. */
+  void endSessionsAndRaise(long zxid) {
+    if (tree.zxid() >= zxid) {
+      return;
+    }
+    for (int ended = 0; ended < MAX_ENDED_PER_SWEEP && tree.sessions.count() > 0; ended++) {
+      tree.end(tree.sessions.firstDue().orElseThrow());
+    }
+    if (tree.sessions.count() == 0) {
+      tree.beginWriteAt(zxid);
+    }
+  }
+
   private boolean maybeExpireSession() {
     Optional<Session> due = tree.sessions.firstDue().filter(session -> session.deadlineMillis() <= tree.timeMillis());
     if (due.isPresent()) {

@@ -26,10 +26,14 @@ final class SlowRequests {
     }
     try {
       TreeCommand command = TreeCommand.CODEC.decode(bytes);
-      return mayEndMany ? command instanceof TreeCommand.Close || command instanceof TreeCommand.Sweep : isMulti(command);
+      return mayEndMany ? endsSessions(command) : isMulti(command);
     } catch (MalformedException _) {
       return false;
     }
+  }
+
+  private static boolean endsSessions(TreeCommand command) {
+    return command instanceof TreeCommand.Close || command instanceof TreeCommand.Sweep || command instanceof TreeCommand.RaiseZxid;
   }
 
   private static boolean isImportStep(byte[] bytes) {

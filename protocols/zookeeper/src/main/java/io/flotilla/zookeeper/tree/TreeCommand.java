@@ -80,6 +80,15 @@ public sealed interface TreeCommand {
   record Sweep() implements TreeCommand {}
 
   /**
+   * Follows a return to copies of the data folders. It ends some of the sessions, and once none is left, the tree continues at this zxid.
+   * The sender repeats it until the {@link TreeReply.Summary} shows that. From then on, a late copy has no effect.
+   */
+  @Since(RaiseZxid.LEVEL)
+  record RaiseZxid(long zxid) implements TreeCommand {
+    public static final int LEVEL = 8;
+  }
+
+  /**
    * A step of an import. The reply is {@link TreeReply.ImportState}, {@link TreeReply.ImportRefused}, or
    * {@link TreeReply.Malformed} for a znode that the tree cannot have. A refused step changes nothing.
    */

@@ -95,6 +95,10 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
       case TreeCommand.Renew renew   -> new Lifecycle(tree).renew(renew);
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
       case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
+      case TreeCommand.RaiseZxid(long zxid) -> {
+        new Lifecycle(tree).endSessionsAndRaise(zxid);
+        yield summary();
+      }
       case TreeCommand.Write write   -> write(write, OptionalInt.empty(), Optional.empty());
       case TreeCommand.WriteAndRead(var write, int maxReadBytes) -> write(write, OptionalInt.of(maxReadBytes), Optional.empty());
       case TreeCommand.WriteWithinQuotas within ->

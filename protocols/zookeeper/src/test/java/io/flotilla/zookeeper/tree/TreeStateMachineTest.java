@@ -50,6 +50,19 @@ class TreeStateMachineTest {
   private final Attachment session = tree.open();
 
   @Test
+  void theZxidRisesOnlyOnceAllSessionsHaveEnded() {
+    TreeDriver copy = new TreeDriver(TreeStateMachine.HISTORY_BYTES);
+    TreeCommand raise = new TreeCommand.RaiseZxid(1_000_000);
+    IntStream.range(0, 1_001).forEach(_ -> copy.open());
+    copy.machine.useLevel(TreeCommand.RaiseZxid.LEVEL);
+
+    copy.apply(raise);
+    assertThat(copy.summary()).extracting(TreeReply.Summary::sessions, TreeReply.Summary::zxid).containsExactly(1L, 1_000L);
+    copy.apply(raise);
+    assertThat(copy.summary()).extracting(TreeReply.Summary::sessions, TreeReply.Summary::zxid).containsExactly(0L, 1_000_000L);
+  }
+
+  @Test
   void aMixedBatchEndsBeforeTheReadThatDoesNotFitAndKeepsItsAnswersInASnapshot() throws IOException {
     tree.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
     Run.Operation read = operation(Opcode.GET_DATA, Bodies.of(new GetDataRequest("/a", true)));

@@ -131,6 +131,10 @@ final class ModelTree {
     return next;
   }
 
+  ModelTree withZxid(long raised) {
+    return new ModelTree(raised, new TreeMap<>(znodes), Moment.NONE);
+  }
+
   /** The next tree, which also has the source's znodes from {@code top} down. It has reached the source's zxid. */
   ModelTree withSubtree(ModelTree source, String top) {
     ModelTree next = new ModelTree(Math.max(zxid + 1, source.zxid), new TreeMap<>(znodes), Moment.NONE);

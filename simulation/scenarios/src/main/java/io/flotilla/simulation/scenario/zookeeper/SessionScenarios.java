@@ -5,7 +5,10 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.gateway.CloseReason;
+import io.flotilla.zookeeper.gateway.TreeOutcome;
+import io.flotilla.zookeeper.transfer.TreeImports;
 import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +18,8 @@ import java.util.stream.Stream;
 /** Sessions end neither early nor late, and never return. */
 final class SessionScenarios {
   private static final String LOCK = "/lock";
+  private static final String NEW_BEGINNING = "Nothing of a copy is reused";
+  private static final long UNUSED_ZXID = 1_000_000;
   private static final int TIMEOUT_MILLIS = (int) SessionLaws.TIMEOUT.toMillis();
 
   private SessionScenarios() {}
@@ -70,6 +75,33 @@ final class SessionScenarios {
     story.recreateTree();
     IntStream.range(0, 10).forEach(_ -> story.connect(story.leader()));
     story.end();
+  }
+
+  /** The leader crashes during the step of {@code flotilla restored}. Its copies arrive when new clients hold locks. */
+  static void zxidIsRaised(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withConfig("flotilla.raft.snapshot-after-entries = 4"));
+    List<SimulatedClient> former = world.nodes().stream().map(story::connect).toList();
+    story.create(former.getFirst(), Op.Mode.EPHEMERAL, LOCK);
+    story.create(former.getLast(), Op.Mode.PERSISTENT, "/kept");
+    former.forEach(client -> story.laws.sessions.onClosing(client.sessionId()));
+    story.silenceAll();
+
+    Node leader = story.leader();
+    world.after(Duration.ofNanos(world.random().nextInt(2_000_000)), () -> {
+      leader.crash();
+      leader.start();
+    });
+    TreeOutcome outcome = world.kernel().await(new TreeImports(story.tree(story.follower(0)), ZooKeeperStory.LIMIT).raiseZxid(UNUSED_ZXID));
+    boolean isRaised = outcome instanceof TreeOutcome.Replied(TreeReply.ImportState state) && state.zxid() >= UNUSED_ZXID;
+    require(isRaised && story.laws.sessions.alive().isEmpty(), NEW_BEGINNING, "the step ends with %s, and the sessions are %s", outcome,
+        story.laws.sessions.alive());
+
+    story.advance(2_000);
+    SimulatedClient next = story.connect(story.leader());
+    story.create(next, Op.Mode.EPHEMERAL, LOCK);
+    story.repeatAll(TreeCommand.RaiseZxid.class);
+    story.call(next, story.set(LOCK), story.set("/kept"));
+    story.expectLosses(next);
   }
 
   /** No session or znode ends because of a jump, and no {@code mtime} falls. */

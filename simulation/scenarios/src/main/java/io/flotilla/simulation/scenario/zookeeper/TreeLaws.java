@@ -147,6 +147,11 @@ final class TreeLaws {
       imported.filter(_ -> command instanceof TreeCommand.FinishImport && history.zxid() == 0).ifPresent(history::add);
     } else if (command instanceof TreeCommand.Close || command instanceof TreeCommand.Sweep) {
       onEndings(summary.zxid(), timeMillis, tree);
+    } else if (command instanceof TreeCommand.RaiseZxid(long zxid)) {
+      onEndings(history.zxid() + sessions.alive().size() - summary.sessions(), timeMillis, tree);
+      if (history.zxid() < zxid && sessions.alive().isEmpty()) {
+        history.add(history.latest().withZxid(zxid));
+      }
     }
     compare(summary);
     zxidByNanos.put(world.nowNanos(), history.zxid());

@@ -59,7 +59,8 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK40", "SessionThrottledTooLong", world -> new ThrottledSessions(world).waitTooLong()),
         new Scenario("ZK41", "TreeIsRecreated", SessionScenarios::treeIsRecreated),
         new Scenario("ZK42", "MultiOfManyParts", OrderScenarios::multiOfManyParts),
-        new Scenario("ZK43", "SubtreeImport", world -> new ImportScenario(world).subtree()));
+        new Scenario("ZK43", "SubtreeImport", world -> new ImportScenario(world).subtree()),
+        new Scenario("ZK44", "RaisedZxid", SessionScenarios::zxidIsRaised));
   }
 
   public static Scenario swarm() {
