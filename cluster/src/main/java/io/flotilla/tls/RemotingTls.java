@@ -3,6 +3,7 @@ package io.flotilla.tls;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.net.TcpTap;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,11 @@ public final class RemotingTls implements NodeEngines {
     SSLEngine engine = files.context().createSSLEngine(host, port);
     engine.setUseClientMode(true);
     return engine;
+  }
+
+  /** See {@link TlsFiles#isHandshakeOnly}. Remoting itself always encrypts. */
+  public boolean isHandshakeOnly(InetAddress peer) {
+    return files.isHandshakeOnly(peer);
   }
 
   // PeerTrust has already checked the other side during the handshake.

@@ -1,6 +1,7 @@
 package io.flotilla.tls;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** Provides the TLS context for new connections, and reads PEM files again when they change. Thread-safe. */
 public final class TlsFiles {
+  /** The only byte that a server encrypts if TLS is only for the handshake. Its client sends nothing until it has read this. */
+  public static final int END_OF_TLS = 1;
   /** An engine without a port keeps the host only as a label. */
   static final int NO_PORT = -1;
 
@@ -35,6 +38,7 @@ public final class TlsFiles {
   private Contents contents;
   private SSLContext context;
   private List<X509Certificate> chain;
+  private boolean isLocal;
   private long lookedNanos = System.nanoTime();
 
   /** Throws an {@link IllegalArgumentException} that names the file if one cannot be used. */
@@ -48,6 +52,20 @@ public final class TlsFiles {
   private void use() {
     context = build();
     chain = settings.keyStores().map(KeyStores::chain).orElseGet(this::chainOfPem);
+    isLocal = settings.keyStores().isEmpty() && !chain.isEmpty() && isLocal(chain.getFirst());
+  }
+
+  private static boolean isLocal(X509Certificate certificate) {
+    return certificate.getSubjectX500Principal().equals(LocalCertificate.NAME);
+  }
+
+  /**
+   * Whether a connection to this address uses TLS only to prove who both sides are, and then continues without it. Only root can
+   * read or alter the packets of loopback, and encryption would cost a local cluster much of its rate. Any other certificate than
+   * the {@link LocalCertificate} always encrypts, because its loopback may be the end of a tunnel.
+   */
+  public synchronized boolean isHandshakeOnly(InetAddress peer) {
+    return isLocal && peer.isLoopbackAddress();
   }
 
   /** The own certificate, followed by those of its authorities as far as they are known. Empty without a certificate. */

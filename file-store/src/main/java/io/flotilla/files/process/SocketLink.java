@@ -29,7 +29,6 @@ final class SocketLink implements Link {
 
   /** {@code layered} is the plain socket, or TLS on top of it. */
   SocketLink(Socket plain, Socket layered, Runnable onHeard) throws IOException {
-    plain.setTcpNoDelay(true);
     this.plain = plain;
     this.in = new DataInputStream(new BufferedInputStream(layered.getInputStream(), BUFFER_BYTES));
     this.out = new BufferedOutputStream(new Watched(layered.getOutputStream()), BUFFER_BYTES);

@@ -5,6 +5,7 @@ import io.flotilla.files.platform.ChunkNetwork;
 import io.flotilla.files.platform.Link;
 import io.flotilla.files.platform.Threads;
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.tls.NodeSockets;
 import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,8 +19,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class SocketNetwork implements ChunkNetwork {
   private static final Logger LOG = LoggerFactory.getLogger(SocketNetwork.class);
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
+  private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
   private static final int BACKLOG = 512;
 
   /**
@@ -106,7 +106,10 @@ public final class SocketNetwork implements ChunkNetwork {
     ConnectionLimit.Place place = limit.admit((InetSocketAddress) socket.getRemoteSocketAddress(), () -> SocketLink.close(socket));
     threads.start("connection", () -> {
       try (socket) {
-        handler.accept(track(socket, settings.tls.isEmpty() ? socket : tls().createSocket(socket, null, true), place::onHeard));
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout((int) HANDSHAKE_LIMIT.toMillis());
+        Socket layered = settings.tls.isEmpty() ? socket : NodeSockets.ofServer(settings.tls.get(), socket, true);
+        handler.accept(track(socket, layered, place::onHeard));
       } catch (IOException failure) {
         LOG.debug("A connection of the chunk port has ended at once", failure);
       } finally {
@@ -121,21 +124,16 @@ public final class SocketNetwork implements ChunkNetwork {
     Socket socket = new Socket(java.net.Proxy.NO_PROXY);
     try {
       socket.connect(new InetSocketAddress(host, port.port()), (int) timeLimit.toMillis());
-      return track(socket, settings.tls.isEmpty() ? socket : tls().createSocket(socket, host, port.port(), true), () -> {});
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout(Math.clamp(timeLimit.toMillis(), 1, Integer.MAX_VALUE));
+      return track(socket, settings.tls.isEmpty() ? socket : NodeSockets.ofClient(settings.tls.get(), socket, host), () -> {});
     } catch (IOException failure) {
       socket.close();
       throw failure;
     }
   }
 
-  private SSLSocketFactory tls() {
-    return settings.tls.orElseThrow().context().getSocketFactory();
-  }
-
   private Link track(Socket plain, Socket layered, Runnable onHeard) throws IOException {
-    if (layered instanceof SSLSocket secure) {
-      secure.setNeedClientAuth(true);
-    }
     SocketLink link = new SocketLink(plain, layered, onHeard);
     links.add(link);
     if (server.isClosed()) {

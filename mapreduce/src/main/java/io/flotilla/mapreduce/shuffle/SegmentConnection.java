@@ -5,6 +5,7 @@ import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import io.flotilla.mapreduce.sort.SegmentFile;
 import io.flotilla.os.CarrierLimit;
+import io.flotilla.tls.NodeSockets;
 import io.flotilla.tls.TlsFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -45,12 +46,12 @@ final class SegmentConnection implements AutoCloseable {
   }
 
   static SegmentConnection open(String host, int port, Optional<TlsFiles> tls) throws IOException {
-    Socket socket = tls.isPresent() ? tls.get().context().getSocketFactory().createSocket() : new Socket();
+    Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-      SegmentConnection connection = new SegmentConnection(socket);
+      SegmentConnection connection = new SegmentConnection(tls.isPresent() ? NodeSockets.ofClient(tls.get(), socket, host) : socket);
       connection.out.writeLong(SegmentProtocol.MAGIC);
       return connection;
     } catch (IOException e) {

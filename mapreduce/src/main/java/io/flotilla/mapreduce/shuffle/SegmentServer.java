@@ -6,6 +6,7 @@ import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.SegmentFile;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.os.OpenFiles;
+import io.flotilla.tls.NodeSockets;
 import io.flotilla.tls.TlsFiles;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,11 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves this node's map output, with one virtual thread for each connection. Without TLS, the kernel copies from file to socket.
+ * Serves this node's map output, with one virtual thread for each connection. Without encryption, the kernel copies from file to socket.
  * The server needs no information about tasks, because a file in the {@link WorkFolder} gets its final name only when it is complete.
  */
 public final class SegmentServer implements AutoCloseable {
@@ -131,10 +133,11 @@ public final class SegmentServer implements AutoCloseable {
 
   private void serve(SocketChannel connection, ConnectionLimit.Place place) {
     try (connection) {
-      Socket socket = tls.isPresent() ? tls.get().context().getSocketFactory().createSocket(connection.socket(), null, true) : connection.socket();
-      socket.setSoTimeout(SILENCE_MILLIS);
-      socket.setTcpNoDelay(true);
-      WritableByteChannel out = tls.isPresent() ? Channels.newChannel(socket.getOutputStream()) : connection;
+      Socket plain = connection.socket();
+      plain.setSoTimeout(SILENCE_MILLIS);
+      plain.setTcpNoDelay(true);
+      Socket socket = tls.isPresent() ? NodeSockets.ofServer(tls.get(), plain, false) : plain;
+      WritableByteChannel out = socket instanceof SSLSocket ? Channels.newChannel(socket.getOutputStream()) : connection;
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 512));
       if (in.readLong() != SegmentProtocol.MAGIC) {
         LOG.warn("Closed a connection from {}: it does not use the shuffle protocol", socket.getInetAddress());

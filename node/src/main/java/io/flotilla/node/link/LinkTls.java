@@ -3,6 +3,7 @@ package io.flotilla.node.link;
 import com.typesafe.config.Config;
 import io.flotilla.port.TlsLayer;
 import io.flotilla.tls.NodeEngines;
+import io.flotilla.tls.RemotingTls;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import java.net.InetSocketAddress;
@@ -52,6 +53,10 @@ final class LinkTls {
     SSLEngine engine = isClient ? engines.createClientSSLEngine(host, server.getPort())
         : serverEngine(engines, server, channel.remoteAddress());
     TlsLayer.addTo(channel, engine, handshakes);
+    InetSocketAddress peer = isClient ? server : channel.remoteAddress();
+    if (engines instanceof RemotingTls own && !peer.isUnresolved() && own.isHandshakeOnly(peer.getAddress())) {
+      channel.pipeline().addLast(new EndOfTls(isClient));
+    }
     return () -> throwIfRefused(isClient ? engines.verifyClientSession(host, engine.getSession())
         : engines.verifyServerSession(host, engine.getSession()));
   }

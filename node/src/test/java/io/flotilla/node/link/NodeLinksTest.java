@@ -16,6 +16,8 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.testing.Authority;
+import io.flotilla.tls.LocalCertificate;
+import io.flotilla.tls.NodeSockets;
 import io.flotilla.tls.Refusals;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
@@ -199,6 +201,28 @@ class NodeLinksTest {
     browser.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".repeat(100).getBytes(StandardCharsets.US_ASCII));
     assertRefused(browser, "must be 1 to 1024");
     assertThat(node.received).isEmpty();
+  }
+
+  @Test
+  void withTheLocalCertificateOnlyTheHandshakeIsEncrypted(@TempDir Path folder) throws IOException, InterruptedException {
+    Path file = folder.resolve(LocalCertificate.FILE);
+    LocalCertificate.create(file);
+    TlsSettings local = new TlsSettings(file.toString(), file.toString(), file.toString(), true);
+    LinkedSystem a = start(PATIENT + tls(local));
+    LinkedSystem b = start(PATIENT + tls(local));
+    a.sendByLink(b.address, replies(1, 1 << 20));
+    assertThat(idOf(b.received.take())).isEqualTo(1);
+    b.sendByLink(a.address, replies(2, 1 << 20));
+    assertThat(idOf(a.received.take())).isEqualTo(2);
+
+    Frame hello = new Frame.Hello(CLUSTER, played, b.address);
+    assertRefused(connect(b, hello), "does not use TLS");
+    try (Socket plain = new Socket("127.0.0.1", b.linkPort())) {
+      plain.setSoTimeout((int) PATIENCE.toMillis());
+      assertThat(NodeSockets.ofClient(new TlsFiles(local), plain, "127.0.0.1")).isSameAs(plain);
+      assertThat(write(plain, hello)).isTrue();
+      b.sendByLink(played, replies(3, 0));
+    }
   }
 
   @Test
