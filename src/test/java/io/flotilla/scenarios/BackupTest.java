@@ -111,7 +111,7 @@ class BackupTest {
 
   /** Each round begins a move and a backup, and the later ones kill a node at about the same time. */
   private void saveDuringFailures(LocalCluster cluster) throws IOException, InterruptedException {
-    try (CountingLoad load = new CountingLoad(cluster.contacts())) {
+    try (CountingLoad load = new CountingLoad(cluster)) {
       for (int round = 0; round < Integer.getInteger("backup.rounds", 6); round++) {
         long count = load.awaitProgress();
         List<String> nodes = cluster.aliveIds();

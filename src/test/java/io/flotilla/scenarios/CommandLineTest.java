@@ -86,7 +86,8 @@ class CommandLineTest {
     Map<String, Long> after = pids();
     assertThat(after.get("n2")).isNotEqualTo(before.get("n2"));
     assertThat(after).containsEntry("n1", before.get("n1")).containsEntry("n3", before.get("n3"));
-    assertThat(cluster.commandLine("n2")).contains("-Xmx256m", "-D" + SETTING);
+    assertThat(cluster.commandLine("n2")).contains("-Xmx256m");
+    assertThat(cluster.configOf("n2").getInt("flotilla.raft.max-append-entries")).isEqualTo(4095);
   }
 
   private Map<String, Long> pids() throws IOException {

@@ -40,7 +40,7 @@ class ConversionTest {
     assertThat(upgrade.status()).as(upgrade.err()).isZero();
 
     try (LocalCluster cluster = LocalCluster.start(folder, 3)) {
-      assertThat(cluster.commandLine("n1")).contains("-Dflotilla.kv.max-value-size=64KiB");
+      assertThat(cluster.configOf("n1").getString("flotilla.kv.max-value-size")).isEqualTo("64KiB");
       assertThat(items(cluster)).containsExactlyElementsOf(recorded.required("items"));
       cluster.awaitCaughtUp("solo", "n2");
 

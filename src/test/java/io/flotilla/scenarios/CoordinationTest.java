@@ -3,7 +3,6 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
@@ -120,7 +119,7 @@ class CoordinationTest {
   @Test
   void aCommandWaitsForTheJavaClientAndIsStoppedWhenItsLeaseEnds(@TempDir Path folder) throws IOException, InterruptedException {
     Path output = folder.resolve("output");
-    try (CoordinationClient client = KvClients.connect(cluster.contacts(), ConfigFactory.load());
+    try (CoordinationClient client = KvClients.connect(cluster.contacts(), cluster.clientConfig());
         Lease lease = client.lease("job", Duration.ofMinutes(1)).join()) {
       HeldLock lock = client.lock("job", lease).join();
       Process command = Cli.start(folder, output, "lock", "job", "--ttl", "20s", "--endpoint", cluster.url("n1").toString(), "--",

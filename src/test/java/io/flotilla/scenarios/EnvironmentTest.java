@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("cluster")
 class EnvironmentTest {
+  private final int httpPort = LocalCluster.freePorts(2);
   private Path folder;
   private Path foreign;
   private LocalCluster cluster;
@@ -41,9 +42,9 @@ class EnvironmentTest {
     folder = temporary;
     foreign = Files.writeString(Files.createDirectories(folder.resolve("shared/job-1/m-00000-1")).resolve("output"), "mine");
     upOutput = succeed("""
-        export LC_ALL=C FLOTILLA_PERSISTENCE_DIRECTORY=elsewhere
-        ./flotilla up --detach --nodes 1 --heap 256m --http-port %d '-D%s' -Dflotilla.mapreduce.directory=%s 2>&1
-        """.formatted(LocalCluster.freePorts(2), LocalCluster.PATIENT, folder.resolve("shared")));
+        export LC_ALL=C FLOTILLA_HTTP_PORT=%d FLOTILLA_MAPREDUCE_DIRECTORY=%s FLOTILLA_KV_REQUEST_TIMEOUT=1ms FLOTILLA_ACESS=on
+        ./flotilla up --detach --nodes 1 --heap 256m '-D%s' 2>&1
+        """.formatted(httpPort, folder.resolve("shared"), LocalCluster.PATIENT));
     cluster = LocalCluster.of(folder.resolve(".flotilla"));
   }
 
@@ -133,9 +134,20 @@ class EnvironmentTest {
   }
 
   @Test
-  void theNodesOfUpDoNotInheritTheVariablesOfKeys() {
-    assertThat(upOutput).contains("'up' ignores the variable FLOTILLA_PERSISTENCE_DIRECTORY");
-    assertThat(folder.resolve("elsewhere")).doesNotExist();
+  void upObeysTheVariablesOfANodeUnlessAnOptionOverridesThem() {
+    assertThat(cluster.url("n1").getPort()).isEqualTo(httpPort);
+    assertThat(cluster.configOf("n1").getString("flotilla.mapreduce.directory")).isEqualTo(folder.resolve("shared").toString());
+    assertThat(cluster.configOf("n1").getString("flotilla.kv.request-timeout")).isEqualTo("40 s");
+    assertThat(upOutput).contains("FLOTILLA_ACESS has no effect", "Did you mean FLOTILLA_ACCESS?");
+  }
+
+  @Test
+  void upRefusesAVariableThatFitsOnlyOneNode() throws IOException, InterruptedException {
+    Cli.Result up = Cli.script(folder, "FLOTILLA_PERSISTENCE_DIRECTORY=elsewhere ./flotilla up --detach --data other");
+
+    assertThat(up.status()).isEqualTo(2);
+    assertThat(up.err()).contains("FLOTILLA_PERSISTENCE_DIRECTORY", "unset the variable");
+    assertThat(List.of("elsewhere", "other")).noneMatch(name -> Files.exists(folder.resolve(name)));
   }
 
   @Test
@@ -185,7 +197,7 @@ class EnvironmentTest {
   @Test
   @Order(Integer.MAX_VALUE)
   void accessControlIsOffUntilTheRestartWhichKeepsTheSize() throws IOException, InterruptedException {
-    Cli.Result up = Cli.run(folder, "up", "--detach", "-Dflotilla.access=on");
+    Cli.Result up = Cli.script(folder, "FLOTILLA_ACCESS=on ./flotilla up --detach");
     Cli.Result add = Cli.run(folder, "access", "add", "alice", "--admin", "--token");
 
     assertThat(up.status()).isEqualTo(1);

@@ -138,7 +138,7 @@ class FaultsTest {
   @Test
   void aJavaClientInAnotherJvmFollowsTheLeader() {
     String key = scenario;
-    try (JavaCaller caller = new JavaCaller(cluster.contacts())) {
+    try (JavaCaller caller = new JavaCaller(cluster)) {
       Await.until("a write succeeds", () -> caller.call(key, new Call.Put("first")) instanceof Outcome.Written);
       cluster.kill(cluster.leader(STORE));
       Await.until("a write succeeds again", () -> caller.call(key, new Call.Append("+")) instanceof Outcome.Written);

@@ -8,6 +8,7 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
@@ -89,6 +90,22 @@ class NetworksTest {
 
       n1.expect("PUT", "/v1/kv/key", "x".repeat(1_000_000));
       assertThat(n1.log()).contains("so the connections to it are replaced");
+    }
+  }
+
+  @Test
+  void aNodeWithoutACertificateRunsOnlyJobsWithinTheStore() throws IOException, InterruptedException {
+    try (NodeProcess node = new NodeProcess(folder, "n1", port)) {
+      node.start("n1", NodeProcess.listed("initial-nodes", List.of(node)));
+      node.expect("PUT", "/v1/kv/in", "one two");
+      String[] job = {"mr", "run", "wordcount", "--endpoint", node.url(), "--data", "n1", "--input", "kv:in", "--output", "kv:out/"};
+      Cli.until(result -> result.status() == 0, folder, job);
+
+      job[job.length - 1] = "out";
+      Cli.Result refused = Cli.run(folder, job);
+      assertThat(refused.status()).isEqualTo(1);
+      assertThat(refused.err()).contains("needs flotilla.remoting.tls");
+      assertThat(folder.resolve("out")).doesNotExist();
     }
   }
 

@@ -38,7 +38,7 @@ class RegistersTest {
   void start(@TempDir Path folder) {
     cluster = LocalCluster.start(folder.resolve("cluster"), 4, "flotilla.cluster.balance=off", LocalCluster.PATIENT);
     cluster.complete("n1", "PUT", "/v1/groups/meta/members", "{'voters':['n1','n2','n3']}");
-    client = KvClients.connect(cluster.contacts(), ConfigFactory.parseString(LocalCluster.PATIENT));
+    client = KvClients.connect(cluster.contacts(), ConfigFactory.parseString(LocalCluster.PATIENT).withFallback(cluster.clientConfig()));
     registers = Registers.of(client);
     Await.until("three nodes store the registers", () -> acceptors().size() == 3);
   }

@@ -1,6 +1,5 @@
 package io.flotilla.bench;
 
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.signer.S3Target;
@@ -148,7 +147,7 @@ public final class BenchCommand implements Callable<Integer>, Subcommand {
   }
 
   private int measureWithJavaClient(List<URI> nodes) throws IOException, InterruptedException {
-    try (KvClient connected = KvClients.connect(Cluster.addresses(nodes), ConfigFactory.load())) {
+    try (KvClient connected = KvClients.connect(Cluster.addresses(nodes), cluster.clientConfig())) {
       return measure(new JavaClientEngine(connected, write));
     }
   }

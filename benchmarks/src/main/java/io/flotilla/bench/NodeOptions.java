@@ -1,11 +1,15 @@
 package io.flotilla.bench;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.EndpointVariable;
+import io.flotilla.tls.LocalClusterTls;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +35,11 @@ final class NodeOptions {
       throw new IOException(target.endpoints() + ": must be http URLs, because the benchmarks work only without TLS");
     }
     return target;
+  }
+
+  /** The settings with which the cluster client finds the certificate of a local cluster. */
+  Config clientConfig() {
+    return ConfigFactory.parseMap(Map.of(LocalClusterTls.FOLDER, data.toString())).withFallback(ConfigFactory.load());
   }
 
   List<URI> urls() throws IOException {

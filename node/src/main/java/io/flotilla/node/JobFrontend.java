@@ -24,6 +24,8 @@ import io.flotilla.mapreduce.job.DiskFloor;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.StoreOnlyPlanner;
+import io.flotilla.mapreduce.job.StoreOnlyRunner;
 import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
@@ -45,6 +47,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** MapReduce on a real node: tasks that run on files and records, and the port for map output. */
@@ -59,6 +62,7 @@ final class JobFrontend implements ServiceFrontend {
   private final KvSettings kv;
   private final Path dataFolder;
   private final long fileReserveBytes;
+  private final boolean admitsStrangers;
   /** Where the jobs of names other than administrators may read and write. */
   private final List<Path> jobFolders;
   private final Supplier<Optional<ObjectStore>> files;
@@ -97,6 +101,7 @@ final class JobFrontend implements ServiceFrontend {
     this.files = files;
     settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);
+    admitsStrangers = RemotingConfig.admitsStrangers(config);
     dataFolder = PersistenceSettings.from(config).directory();
     fileReserveBytes = FileSettings.isOn(config) ? FileSettings.from(config).reserveBytes() : 0;
     jobFolders = SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders");
@@ -119,7 +124,11 @@ final class JobFrontend implements ServiceFrontend {
     NodeTaskRunner runner = runner(node, client, store, memoryBytes);
     JobPlanner planner = new FileJobPlanner(settings, runner, store,
         new ShardAdmin(node.groups(), node.planner(), node.clock()), objects, node::folderLevel);
-    JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node, memoryBytes)), new JobMetrics(metrics));
+    IntSupplier slots = () -> slots(node, memoryBytes);
+    JobService.Engine engine = admitsStrangers
+        ? new JobService.Engine(new StoreOnlyRunner(runner), new StoreOnlyPlanner(planner), slots)
+        : new JobService.Engine(runner, planner, slots);
+    JobService jobs = new JobService(node, settings, engine, new JobMetrics(metrics));
     return new Started(List.of(jobs), new JobRoutes(jobs.client(kv.requestTimeout()), jobFolders, http.bodies(), node::folderLevel).routes());
   }
 

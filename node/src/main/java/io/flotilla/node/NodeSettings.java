@@ -23,6 +23,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.tls.LocalClusterTls;
 import io.flotilla.traffic.RequestMonitor;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,12 +111,13 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG)
         .withFallback(PekkoLogger.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);
-    Config config = RemotingConfig.of(base).withFallback(MessageSizes.followingZooKeeper(base, reference)).resolve();
+    List<Contact> initial = NodeList.read(base, INITIAL_NODES);
+    List<Contact> all = new ArrayList<>(initial);
+    all.addAll(NodeList.read(base, CONTACTS));
+    Config withTls = LocalClusterTls.addTo(base, all.stream().map(Contact::address).toList());
+    Config config = RemotingConfig.of(withTls).withFallback(MessageSizes.followingZooKeeper(withTls, reference)).resolve();
     SettingsReader reader = SettingsReader.of(config);
     Contact self = self(reader);
-    List<Contact> initial = NodeList.read(config, INITIAL_NODES);
-    List<Contact> all = new ArrayList<>(initial);
-    all.addAll(NodeList.read(config, CONTACTS));
     var _ = RemotingLimits.from(config);
     var _ = RequestMonitor.thresholdOf(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
@@ -204,6 +206,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     }
     remoting.refuseIfOpen(config);
     ports().forEach(port -> port.refuseIfOpen(config));
+    if (http.controlsAccess() && RemotingConfig.admitsStrangers(config)) {
+      throw new OpenPortsException();
+    }
   }
 
   private static Contact self(SettingsReader reader) {

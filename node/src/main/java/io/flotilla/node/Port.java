@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param tlsBlock the block whose {@code certificate} or {@code key-store} turns TLS on; empty if the port never has TLS
  */
 public record Port(String purpose, String block, String host, int number, Optional<String> tlsBlock) {
-  private static final String INSECURE = "flotilla.insecure";
+  static final String INSECURE = "flotilla.insecure";
 
   public String numberKey() {
     return block + ".port";

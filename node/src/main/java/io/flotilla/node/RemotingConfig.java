@@ -6,6 +6,7 @@ import io.flotilla.http.HttpSettings;
 import io.flotilla.net.Hosts;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.RemotingTls;
+import io.flotilla.tls.TlsSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -29,6 +30,11 @@ final class RemotingConfig {
     } catch (UnknownHostException unknown) {
       throw new IllegalArgumentException("flotilla.remoting.bind-host = %s: %s".formatted(host, unknown.getMessage()), unknown);
     }
+  }
+
+  /** Whether every account of the machine can send any message to the node, and the operator has not accepted that. */
+  static boolean admitsStrangers(Config config) {
+    return TlsSettings.ofRemoting(config).isEmpty() && !SettingsReader.of(config).isOn(Port.INSECURE);
   }
 
   static Config of(Config config) {

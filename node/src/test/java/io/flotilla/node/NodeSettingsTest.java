@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.HttpSettings;
+import io.flotilla.tls.LocalCertificate;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,8 +125,19 @@ class NodeSettingsTest {
       "'http { host = 0.0.0.0, tls { certificate = a, key = b } }', true",
       "'insecure = on, http.tls { certificate = a, key = b, client-ca = c }', true",
       "'etcd { port = 2379, tls { certificate = a, key = b, client-ca = c } }', true"})
-  void accessControlIsOnBeyondLoopbackOrWithAClientCa(String settings, boolean isOn) {
-    assertThat(NodeSettings.from(with("flotilla { %s }".formatted(settings))).http().controlsAccess()).isEqualTo(isOn);
+  void accessControlIsOnBeyondLoopbackOrWithAClientCa(String settings, boolean isOn, @TempDir Path folder) throws IOException {
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    LocalCertificate.create(certificate);
+    Config config = with("flotilla { %s }".formatted(settings)).withFallback(LocalCertificate.settingsFor(certificate));
+
+    assertThat(NodeSettings.from(config).http().controlsAccess()).isEqualTo(isOn);
+  }
+
+  @Test
+  void accessControlNeedsACertificateBetweenTheNodes() {
+    assertThatThrownBy(() -> NodeSettings.from(with("flotilla.access = on")))
+        .hasMessageContainingAll("flotilla.remoting.tls", "flotilla.insecure = on");
+    assertThat(NodeSettings.from(with("flotilla { access = on, insecure = on }")).http().controlsAccess()).isTrue();
   }
 
   @ParameterizedTest

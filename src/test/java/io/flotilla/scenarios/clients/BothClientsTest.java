@@ -66,7 +66,7 @@ class BothClientsTest {
   class WithActors extends ClientContract {
     WithActors() {
       super(cluster, new ActorStore(KvClients.connect(cluster.nodes().contacts(),
-          ConfigFactory.parseString(LocalCluster.PATIENT + "\n" + SMALL_HISTORY).withFallback(ConfigFactory.load()))));
+          ConfigFactory.parseString(LocalCluster.PATIENT + "\n" + SMALL_HISTORY).withFallback(cluster.nodes().clientConfig()))));
     }
   }
 

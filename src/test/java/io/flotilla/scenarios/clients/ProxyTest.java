@@ -75,7 +75,7 @@ class ProxyTest {
     assertThat(made.status()).as(made.err()).isZero();
     nodePort = LocalCluster.freePorts(2);
     node = new NodeProcess(folder, "n1", nodePort);
-    node.start("data", NodeProcess.listed("initial-nodes", List.of(node)) + LocalCluster.PATIENT + """
+    node.start("data", NodeProcess.listed("initial-nodes", List.of(node)) + NodeProcess.certificateIn(folder) + LocalCluster.PATIENT + """
 
         flotilla { access = on, http.tls { certificate = "%s", key = "%s" } }
         """.formatted(folder.resolve("proxy.pem"), folder.resolve("proxy.key")));

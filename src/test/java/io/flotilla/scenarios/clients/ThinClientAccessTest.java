@@ -58,7 +58,7 @@ class ThinClientAccessTest {
         done
         """).directory(folder.toFile()));
     assertThat(made.status()).as(made.err()).isZero();
-    node.start("data", NodeProcess.listed("initial-nodes", List.of(node)) + LocalCluster.PATIENT + """
+    node.start("data", NodeProcess.listed("initial-nodes", List.of(node)) + NodeProcess.certificateIn(folder) + LocalCluster.PATIENT + """
 
         flotilla.access = on
         flotilla.http { cached-prefixes = ["shop/", "bank/"], tls { certificate = "%s", key = "%s" } }

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.http.ApiContract;
+import io.flotilla.tls.LocalClusterTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -134,6 +138,16 @@ public final class LocalCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The settings with which a cluster client finds the certificate of this cluster. */
+  public Config clientConfig() {
+    return ConfigFactory.parseMap(Map.of(LocalClusterTls.FOLDER, folder.toString())).withFallback(ConfigFactory.load());
+  }
+
+  /** The file with all settings of the node. */
+  public Config configOf(String id) {
+    return ConfigFactory.parseFile(NodeConfig.fileOf(folder, id).toFile());
   }
 
   public Path folder() {

@@ -2,6 +2,7 @@ package io.flotilla.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.tls.LocalCertificate;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -45,6 +46,15 @@ public final class NodeProcess implements AutoCloseable {
   public static String listed(String key, List<NodeProcess> nodes) {
     return nodes.stream().map(node -> "{ id = %s, host = 127.0.0.1, port = %d }".formatted(node.id, node.httpPort + 1))
         .collect(Collectors.joining(", ", "flotilla.cluster." + key + " = [", "]\n"));
+  }
+
+  /** The settings that close the ports between the nodes in this folder, which access control needs. */
+  public static String certificateIn(Path folder) throws IOException {
+    Path file = folder.resolve(LocalCertificate.FILE);
+    if (!Files.exists(file)) {
+      LocalCertificate.create(file);
+    }
+    return "flotilla.remoting.tls { certificate = \"%1$s\", key = \"%1$s\", ca = \"%1$s\" }%n".formatted(file);
   }
 
   public String id() {

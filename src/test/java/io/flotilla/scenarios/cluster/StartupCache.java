@@ -73,7 +73,7 @@ final class StartupCache {
 
   private static void runNode(List<String> command, Path scratch) throws IOException, InterruptedException {
     int port = LocalCluster.freePorts(2);
-    Path config = Files.writeString(scratch.resolve("node.conf"), """
+    Path config = Files.writeString(scratch.resolve("node.conf"), NodeProcess.certificateIn(scratch) + """
         flotilla {
           node.id = trial
           persistence.directory = "%s"

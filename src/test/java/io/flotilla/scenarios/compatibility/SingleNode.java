@@ -38,6 +38,7 @@ final class SingleNode implements AutoCloseable {
         include required(file("%s"))
         flotilla {
           access = on
+          insecure = on # The cluster clients of the releases connect without a certificate.
           http.port = %d
           remoting.port = %3$d
           cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 4, balance = off }

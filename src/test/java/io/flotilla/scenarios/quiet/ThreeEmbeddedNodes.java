@@ -64,6 +64,7 @@ final class ThreeEmbeddedNodes {
           http { enabled = on, port = %d, cached-prefixes = [cached/] }
           raft { max-state-size = 64 MiB, election-timeout-min = 3 s, election-timeout-max = 4 s }
           mapreduce.enabled = on
+          insecure = on
         }
         %s, %s
         """.formatted(number, number, founders, port(number), port(number) + NUMBERS.size(), LocalCluster.PATIENT,

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -11,6 +10,7 @@ import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.simulation.kv.Bank;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,8 +34,8 @@ public final class CountingLoad implements AutoCloseable {
   private final AtomicLong transfers = new AtomicLong();
   private volatile boolean isEnding;
 
-  public CountingLoad(List<String> contacts) {
-    client = KvClients.connect(contacts, ConfigFactory.load());
+  public CountingLoad(LocalCluster cluster) {
+    client = KvClients.connect(cluster.contacts(), cluster.clientConfig());
     repeat(this::count);
     IntStream.range(0, TRANSFERRERS).forEach(_ -> repeat(this::transfer));
   }

@@ -1,8 +1,8 @@
 package io.flotilla.scenarios.traffic;
 
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
+import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.simulation.kv.KvCalls;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Operation;
@@ -16,8 +16,8 @@ public final class JavaCaller implements AutoCloseable {
   private final List<Operation> seen = new ArrayList<>();
 
   /** Connects to these nodes, given as host and port of their actor systems. */
-  public JavaCaller(List<String> contacts) {
-    client = KvClients.connect(contacts, ConfigFactory.load());
+  public JavaCaller(LocalCluster cluster) {
+    client = KvClients.connect(cluster.contacts(), cluster.clientConfig());
   }
 
   /** Makes one call, waits for its outcome and records it. */

@@ -40,7 +40,7 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
       .<String>comparingInt(id -> id.replace(NodeIds.WITNESS_SUFFIX, "").length()).thenComparing(Comparator.naturalOrder());
 
   private static final String REMEDY = "It has the options of 'up', and none of the nodes' data. Run 'up --rebuild' with "
-      + "all options that the cluster had, such as --http-port, --zones, --files and -Dflotilla.access.";
+      + "the --http-port, --zones and --heap that the cluster had.";
 
   /** One node's ports on this machine. */
   public record Node(String id, int httpPort, int remotingPort) {
@@ -74,7 +74,7 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
   }
 
   public void write(Path folder) throws IOException {
-    DurableFiles.write(folder.resolve(NAME), JSON.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(this));
+    DurableFiles.writeSecret(folder.resolve(NAME), JSON.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(this));
   }
 
   /** The plan of a new cluster. Its nodes have no ports yet. */

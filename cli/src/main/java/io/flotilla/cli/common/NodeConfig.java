@@ -4,11 +4,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigUtil;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
+import io.flotilla.node.OpenPortsException;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.text.RawText;
+import io.flotilla.tls.LocalCertificate;
+import io.flotilla.tls.LocalClusterTls;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The configuration file that {@code up} writes for each node. {@code flotilla node --config} accepts it too. */
 public final class NodeConfig {
@@ -26,6 +32,8 @@ public final class NodeConfig {
   public static final String S3_PORT = S3Settings.BLOCK + ".port";
 
   private static final String HEADER = "# Written by 'flotilla up'";
+  private static final String HEADER_WITH_SETTINGS = HEADER + " at each start, with all settings of the node.\n";
+  private static final String REMOTING_TLS = "flotilla.remoting.tls";
   private static final String ID = "flotilla.node.id";
   private static final String ZONE = "flotilla.node.zone";
   private static final String DIRECTORY = "flotilla.persistence.directory";
@@ -55,27 +63,51 @@ public final class NodeConfig {
     return key.startsWith(HTTPS);
   }
 
-  /** Whether the nodes use TLS between each other. */
+  /** Whether the operator has given the nodes a certificate for each other. Otherwise they use that of {@code up}. */
   public static boolean hasTls(ClusterPlan plan) {
-    return plan.settings().entrySet().stream().anyMatch(setting -> setting.getKey().startsWith("flotilla.remoting.tls") && !setting.getValue().isEmpty());
+    return plan.settings().entrySet().stream().anyMatch(setting -> setting.getKey().startsWith(REMOTING_TLS) && !setting.getValue().isEmpty());
   }
 
   /** Whether {@code up} has written this file. */
   public static boolean isOurs(Path file) throws IOException {
-    return Files.isRegularFile(file) && RawText.of(Files.readAllBytes(file)).startsWith(HEADER);
+    return beginsWith(file, HEADER);
+  }
+
+  private static boolean beginsWith(Path file, String header) throws IOException {
+    return Files.isRegularFile(file) && RawText.of(Files.readAllBytes(file)).startsWith(header);
   }
 
   public static Path fileOf(Path folder, String id) {
     return folder.resolve("conf").resolve(id + ".conf");
   }
 
-  public static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node) throws IOException {
+  /**
+   * The file has all settings of the node. As arguments, their passwords would show in {@code ps}.
+   *
+   * @param ports of this node's services, by their keys
+   */
+  public static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node, Map<String, Integer> ports) throws IOException {
     Path file = fileOf(folder, node.id());
     DurableFiles.createFolders(file.getParent());
-    String text = HEADER + " at each start.\n"
-        + of(folder, plan, node).root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
-    DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+    Config config = ConfigFactory.parseMap(ports).withFallback(withSettings(folder, plan, node)).withoutPath(ID);
+    String text = HEADER_WITH_SETTINGS + config.root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
+    DurableFiles.writeSecret(file, text.getBytes(StandardCharsets.UTF_8));
     return file;
+  }
+
+  /** The operator's settings in a node's file. Empty if the file is missing or damaged, or an older release has written it without them. */
+  public static Optional<Map<String, String>> settingsIn(Path file) throws IOException {
+    if (!beginsWith(file, HEADER_WITH_SETTINGS)) {
+      return Optional.empty();
+    }
+    try {
+      Config config = ConfigFactory.parseFile(file.toFile());
+      Config given = LocalClusterTls.isUsedBy(config) ? config.withoutPath(REMOTING_TLS) : config;
+      return Optional.of(given.entrySet().stream().map(Map.Entry::getKey).filter(key -> !isPlanned(key))
+          .collect(Collectors.toMap(key -> String.join(".", ConfigUtil.splitPath(key)), given::getString)));
+    } catch (ConfigException _) {
+      return Optional.empty();
+    }
   }
 
   /** Names every node that was ever started here, so that this node finds the others, whichever of them are running. */
@@ -94,6 +126,10 @@ public final class NodeConfig {
   /** The same with the operator's settings, which take precedence. This is the whole configuration that the node will read. */
   static Config withSettings(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
     Config config = ConfigFactory.parseMap(Map.of(ID, node.id()));
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    if (!hasTls(plan) && Files.exists(certificate)) {
+      config = config.withFallback(LocalCertificate.settingsFor(certificate));
+    }
     for (Map.Entry<String, String> setting : plan.settings().entrySet()) {
       config = config.withFallback(NodeMain.setting(setting.getKey(), setting.getValue()));
     }
@@ -104,6 +140,9 @@ public final class NodeConfig {
   public static NodeSettings checked(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
     try {
       return NodeSettings.from(withSettings(folder, plan, node).withFallback(FEW_CONNECTIONS));
+    } catch (OpenPortsException open) {
+      throw new CommandFailedException("Access control needs a certificate between the nodes, which they can get only together. "
+          + "Run 'down' and then 'up'.", open);
     } catch (ConfigException | IllegalArgumentException refused) {
       throw new CommandFailedException(refused.getMessage());
     }

@@ -71,8 +71,7 @@ final class FileStoreStart {
     }
     List<String> lines = new ArrayList<>();
     describe(serving.stream().map(node -> node.entry().s3()).toList()).ifPresent(lines::add);
-    provideKey(isAskedFor).ifPresent(key -> lines.addAll(List.of("  access key id:     " + key.id(),
-        "  secret access key: " + key.secret(), "  both are in " + file.path())));
+    provideKey(isAskedFor).ifPresent(key -> lines.add("Their key %s and its secret are in %s".formatted(key.id(), file.path())));
     return List.copyOf(lines);
   }
 

@@ -14,10 +14,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Starts a node's JVM. It keeps running when this process ends, and Ctrl-C in the terminal does not reach it. */
 final class NodeProcess {
@@ -35,19 +33,16 @@ final class NodeProcess {
   static LocalNode start(Path folder, ClusterPlan plan, ClusterPlan.Node node) throws IOException {
     Path output = LocalNode.outputFile(folder, node.id());
     Files.createDirectories(output.getParent());
-    Path config = NodeConfig.write(folder, plan, node);
+    SortedMap<String, Integer> ports = Ports.ofServices(folder, plan, node);
+    Path config = NodeConfig.write(folder, plan, node, ports);
     List<String> command = new ArrayList<>(detacher());
     command.addAll(javaCommand(plan.heap()));
     command.add("-Dflotilla.log.to=files");
     command.add("-Dflotilla.log.file=" + LocalNode.logFile(folder, node.id()));
     command.addAll(LocalNode.argumentsBeforeConfiguration(node.id()));
     command.add(config.toString());
-    SortedMap<String, Integer> ports = Ports.ofServices(folder, plan, node);
-    Map<String, Object> settings = new TreeMap<>(plan.settings());
-    settings.putAll(ports);
-    settings.forEach((key, value) -> command.add("-D%s=%s".formatted(key, value)));
     ProcessBuilder builder = new ProcessBuilder(command);
-    // A variable would give all nodes the same port or folder, and would not be in the plan for the next start.
+    // The plan has their values. A variable would override the file, and give all nodes the same port.
     builder.environment().keySet().removeAll(new Variables(System.getenv()).settings().keySet());
     Process process = builder
         .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))

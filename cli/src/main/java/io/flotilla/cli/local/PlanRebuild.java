@@ -2,6 +2,7 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.JsonFile;
+import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.DataDirectory;
@@ -9,18 +10,28 @@ import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * {@code up --rebuild}: derives a plan from the nodes' folders, if {@code cluster.json} is damaged. The folders do not
- * show the settings, so the operator must ask for this. Otherwise a cluster could start without its access control.
+ * {@code up --rebuild}: derives a plan from the nodes' folders and configuration files, if {@code cluster.json} is damaged.
  */
 final class PlanRebuild {
+  private static final String ACCESS = "flotilla.access";
+
   private PlanRebuild() {}
 
-  /** The plan is formed, so a node that has lost its data cannot bootstrap a second cluster. */
-  static ClusterPlan of(Path folder, int firstHttpPort, int groups) throws IOException {
+  /**
+   * The plan is formed, so a node that has lost its data cannot bootstrap a second cluster.
+   *
+   * @param given the settings of this command
+   */
+  static ClusterPlan of(Path folder, int firstHttpPort, int groups, Map<String, String> given) throws IOException {
     requireDamage(folder);
     Set<String> removed = RemovedNodes.read(folder);
     ClusterPlan plan = ClusterPlan.founding(0, groups).whenFormed();
@@ -33,10 +44,23 @@ final class PlanRebuild {
       taken.add(remoting);
       plan = plan.with(new ClusterPlan.Node(isKnown(folder, removed, witness) ? witness : "n" + number, http, remoting));
     }
+    Optional<Map<String, String>> settings = latestSettings(folder, plan);
+    if (settings.isEmpty() && !given.containsKey(ACCESS)) {
+      throw new CommandFailedException(("No file in %s shows the cluster's settings, so it could start without its access control. "
+          + "Give all options that it had, and -D%s=on or -D%2$s=off.").formatted(folder.resolve("conf"), ACCESS));
+    }
     // The damaged file may still show some of the settings.
     DurableFiles.writeSecret(folder.resolve(ClusterPlan.NAME + ".damaged"),
         Files.readAllBytes(folder.resolve(ClusterPlan.NAME)));
-    return plan;
+    return plan.with(Optional.empty(), List.of(), settings.orElse(Map.of()));
+  }
+
+  /** A changed setting reaches only the nodes that start later. */
+  private static Optional<Map<String, String>> latestSettings(Path folder, ClusterPlan plan) throws IOException {
+    ClusterPlan.Node latest = Collections.max(plan.nodes(),
+        Comparator.comparingLong(node -> NodeConfig.fileOf(folder, node.id()).toFile().lastModified()));
+    return NodeConfig.settingsIn(NodeConfig.fileOf(folder, latest.id()))
+        .map(settings -> Ports.ofFirstNode(settings, plan.nodes().indexOf(latest)));
   }
 
   private static void requireDamage(Path folder) throws IOException {

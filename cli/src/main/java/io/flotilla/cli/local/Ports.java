@@ -10,6 +10,7 @@ import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,6 +46,14 @@ final class Ports {
           .forEach(port -> ports.put(port.numberKey(), port.number() + plan.nodes().indexOf(node)));
     }
     return ports;
+  }
+
+  /** Reverses {@link #ofServices} in the settings of the node with this index. */
+  static Map<String, String> ofFirstNode(Map<String, String> settings, int index) {
+    Map<String, String> first = new TreeMap<>(settings);
+    first.replaceAll((key, value) ->
+        key.matches("flotilla\\..+\\.port") && !value.equals("0") ? Integer.toString(Integer.parseInt(value) - index) : value);
+    return first;
   }
 
   /**

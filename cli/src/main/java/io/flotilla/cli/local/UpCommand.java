@@ -14,7 +14,6 @@ import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.MachineMemory;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
-import io.flotilla.node.Variables;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.work.CommandFailedException;
@@ -48,14 +47,16 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla up}: runs a cluster on this machine, with one JVM for each node. Starts the nodes that are not running yet. */
 @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts a cluster on this machine and waits until it is ready.",
+    defaultValueProvider = UpVariables.class,
     footer = {"", "If DIR already has a cluster, 'up' continues with its data. It starts only the nodes that are not running, with the same",
       "ports, heap and settings as before. Without --detach, Ctrl-C stops all nodes.",
       "DIR contains nodes.json (the running nodes), cluster.json (all nodes, with ports, heap and settings), conf/ and logs/",
       "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
       "With --files, DIR also has s3-credentials, an AWS credentials file with a key for all buckets.",
       "If a setting fixes the port of a service, the first node gets that port, and the others the next ones.",
-      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. Environment variables for",
-      "settings apply only to 'flotilla node'; use -D here."})
+      "The nodes admit only each other, and programs that can read remoting.pem in DIR.",
+      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. The variable of a setting, such as",
+      "FLOTILLA_ACCESS, counts like -D."})
 public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 32;
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
@@ -120,7 +121,7 @@ public final class UpCommand implements Callable<Integer> {
   private String heap;
 
   @Option(names = "--rebuild", description = "replace a damaged cluster.json, for the nodes that have data in DIR. "
-      + "Give all other options that the cluster had again")
+      + "It recovers the settings; give --http-port, --zones and --heap again")
   private boolean rebuilds;
 
   @Option(names = "--detach", description = "return once the cluster is ready; 'down' stops it")
@@ -136,8 +137,8 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    addVariables();
     validate();
-    warnOfVariables();
     return Interruption.reaching(this::run);
   }
 
@@ -184,11 +185,14 @@ public final class UpCommand implements Callable<Integer> {
     require(heap == null || NodeHeap.isValid(heap), "--heap = %s: must be a size of at least %dm, such as 512m", heap, NodeHeap.MIN_MIB);
   }
 
-  /** Otherwise an operator could rely on FLOTILLA_ACCESS, for example. */
-  private void warnOfVariables() {
-    new Variables(System.getenv()).settings().forEach((name, key) -> spec.commandLine().getErr().println(
-        "'up' ignores the variable %s; use %s.".formatted(name,
-            NodeConfig.isPlanned(key) ? "its options" : "-D" + key + "=VALUE")));
+  /** Options override variables, as for a single node. */
+  private void addVariables() {
+    UpVariables.warnings().forEach(warning -> say(warning + "."));
+    UpVariables.keys().forEach((name, key) -> {
+      require(!NodeConfig.isPlanned(key), "%s: 'up' chooses this setting for each node; unset the variable", name);
+      require(!NodeConfig.isHttps(key), "%s: nodes of 'up' serve only plain HTTP; unset the variable, or use 'flotilla node'", name);
+      settings.putIfAbsent(key, UpVariables.valueOf(key));
+    });
   }
 
   /** Empty if the heap stays as it is. */
@@ -229,8 +233,8 @@ public final class UpCommand implements Callable<Integer> {
     ClusterPlan plan = placed.with(newHeap(nodeHeap, before), zones, settings);
     nodeHeap.warning(plan.heap()).ifPresent(this::say);
     WitnessRules.check(cluster.folder(), before, plan, removed);
+    ClusterCertificate.provide(cluster.folder(), before.orElse(plan), plan, running, this::say);
     checkSettings(cluster.folder(), plan);
-    refuseTlsForSome(before, plan, running);
     if (settings.containsKey(ZooKeeperSettings.PORT)) {
       Ports.requireFree(Ports.Choice.ZOOKEEPER, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
@@ -273,7 +277,7 @@ public final class UpCommand implements Callable<Integer> {
 
   private Optional<ClusterPlan> earlierPlan(Path folder) throws IOException {
     int firstPort = httpPort == null ? ClusterPlanner.DEFAULT_HTTP_PORT : httpPort;
-    return rebuilds ? Optional.of(PlanRebuild.of(folder, firstPort, groups)) : ClusterPlan.read(folder);
+    return rebuilds ? Optional.of(PlanRebuild.of(folder, firstPort, groups, settings)) : ClusterPlan.read(folder);
   }
 
   private void closeForRestore(Path folder, Optional<ClusterPlan> before) {
@@ -311,18 +315,11 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** The running nodes would stay open, and the others could not talk to them. */
   private static void requireLevelOfEtcd(Path folder, ClusterPlan plan) throws IOException {
     if (FirstLevel.staysBelow(EtcdService.LEVEL, folder, plan)) {
       throw new CommandFailedException(("etcd's API needs level %d, but the cluster in %s has a lower one. Nothing was changed. Start it "
           + "without --etcd, and run 'upgrade finish'. Then run 'down' and 'up --etcd'.")
               .formatted(EtcdService.LEVEL, folder));
-    }
-  }
-
-  private static void refuseTlsForSome(Optional<ClusterPlan> before, ClusterPlan plan, List<LocalNode> running) {
-    if (!running.isEmpty() && NodeConfig.hasTls(plan) && before.filter(NodeConfig::hasTls).isEmpty()) {
-      throw new CommandFailedException("TLS between the nodes is still disabled, and cannot be enabled while they run. Run 'down' first.");
     }
   }
 

@@ -13,11 +13,15 @@ import io.flotilla.cli.common.NodesFile;
 import io.flotilla.node.NodeIds;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.persistence.DataDirectory;
+import io.flotilla.tls.LocalCertificate;
+import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.TlsSettings;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,13 +94,13 @@ class LocalFilesTest {
   @Test
   void aRebuiltPlanHasAllNodesAndNoneOfThemBootstraps() throws IOException {
     Files.writeString(folder.resolve("cluster.json"), "{\"heap\":");
-    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1)).hasMessageContaining("no data of any node");
+    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1, Map.of("flotilla.access", "off"))).hasMessageContaining("no data of any node");
 
     String witness = "n3" + NodeIds.WITNESS_SUFFIX;
     for (String id : List.of("n1", witness, "n4")) {
       DataDirectory.open(folder.resolve(id), id).close();
     }
-    ClusterPlan plan = PlanRebuild.of(folder, 8080, 1);
+    ClusterPlan plan = PlanRebuild.of(folder, 8080, 1, Map.of("flotilla.access", "off"));
 
     assertThat(plan.nodes()).map(node -> node.id() + ":" + node.httpPort())
         .containsExactly("n1:8080", "n2:8081", witness + ":8082", "n4:8083");
@@ -105,9 +109,83 @@ class LocalFilesTest {
   }
 
   @Test
+  void aRebuiltPlanKeepsTheAccessControlAndTheOtherSettings() throws IOException {
+    LocalCertificate.create(folder.resolve(LocalCertificate.FILE));
+    Map<String, String> settings = Map.of("flotilla.access", "on", "flotilla.etcd.port", "2379", "flotilla.mapreduce.folders.0", "/in");
+    ClusterPlan lost = PLAN.with(Optional.empty(), List.of(), settings);
+    ClusterPlan.Node n3 = lost.nodes().getLast();
+    DataDirectory.open(folder.resolve("n3"), "n3").close();
+    NodeConfig.write(folder, lost, n3, Ports.ofServices(folder, lost, n3));
+    Files.writeString(folder.resolve("cluster.json"), "{");
+
+    assertThat(PlanRebuild.of(folder, 8080, 1, Map.of()).settings()).isEqualTo(settings);
+  }
+
+  @Test
+  void aPlanIsNotRebuiltIfItsAccessControlIsUnknown() throws IOException {
+    DataDirectory.open(folder.resolve("n1"), "n1").close();
+    writeConfigOfAnOlderRelease();
+    Files.writeString(folder.resolve("cluster.json"), "{");
+
+    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1, Map.of())).hasMessageContaining("-Dflotilla.access=on");
+    assertThat(folder.resolve("cluster.json.damaged")).doesNotExist();
+  }
+
+  @Test
+  void aClusterGetsItsCertificateOnlyWhileNoNodeRuns() throws IOException {
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    List<LocalNode> running = List.of(new LocalNode(N1, ProcessHandle.current()));
+    ClusterPlan withAccess = PLAN.with(Optional.empty(), List.of(), Map.of("flotilla.access", "on"));
+    List<String> warnings = new ArrayList<>();
+    writeConfigOfAnOlderRelease();
+
+    ClusterCertificate.provide(folder, PLAN, PLAN, running, warnings::add);
+    assertThatThrownBy(() -> ClusterCertificate.provide(folder, withAccess, withAccess, running, warnings::add))
+        .hasMessageContaining("Run 'down'");
+    assertThat(warnings).singleElement().asString().contains("admit every account", "'down'");
+    assertThat(certificate).doesNotExist();
+
+    ClusterCertificate.provide(folder, withAccess, withAccess, List.of(), warnings::add);
+    assertThat(NodeConfig.checked(folder, withAccess, PLAN.nodes().getFirst()).http().controlsAccess()).isTrue();
+    assertThatThrownBy(() -> ClusterCertificate.provide(folder, PLAN, PLAN, running, warnings::add))
+        .hasMessageContainingAll("do not use " + certificate, "Run 'down'");
+  }
+
+  private void writeConfigOfAnOlderRelease() throws IOException {
+    Files.createDirectories(folder.resolve("conf"));
+    Files.writeString(NodeConfig.fileOf(folder, "n1"), "# Written by 'flotilla up' at each start.\nflotilla.remoting.port = 18080\n");
+  }
+
+  @Test
+  void aNodeUsesTheCertificateOnlyIfItsContactIsOfTheLocalCluster() throws IOException {
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    LocalCertificate.create(certificate);
+    NodeConfig.write(folder, PLAN, PLAN.nodes().getFirst(), Map.of());
+
+    assertThat(certificateOfNodeWith("n1=127.0.0.1:18080")).contains(certificate.toString());
+    assertThat(certificateOfNodeWith("n1=127.0.0.1:7355")).isEmpty();
+  }
+
+  private Optional<String> certificateOfNodeWith(String contacts) {
+    NodeSettings node = NodeSettings.from(ConfigFactory.parseMap(Map.of("flotilla.node.id", "n6", "flotilla.cluster.contacts", contacts,
+        "flotilla.persistence.directory", folder.resolve("n6").toString(), LocalClusterTls.FOLDER, folder.toString())));
+    return TlsSettings.ofRemoting(node.config()).map(TlsSettings::certificate);
+  }
+
+  @Test
+  void onlyTheOwnerCanReadTheFilesThatMayHaveAPassword() throws IOException {
+    PLAN.write(folder);
+    Path config = NodeConfig.write(folder, PLAN, PLAN.nodes().getFirst(), Map.of());
+
+    for (Path file : List.of(folder.resolve("cluster.json"), config)) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+    }
+  }
+
+  @Test
   void anIntactPlanIsNotRebuilt() throws IOException {
     PLAN.write(folder);
-    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1)).hasMessageContaining("is intact");
+    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1, Map.of("flotilla.access", "off"))).hasMessageContaining("is intact");
   }
 
   @Test

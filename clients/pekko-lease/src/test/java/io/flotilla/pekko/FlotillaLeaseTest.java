@@ -41,7 +41,7 @@ import scala.jdk.javaapi.FutureConverters;
 
 @Tag("slow")
 @Tag("clients")
-@FlotillaTest(config = "flotilla.access = on")
+@FlotillaTest(config = {"flotilla.access = on", "flotilla.insecure = on"})
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FlotillaLeaseTest {
   @AutoClose

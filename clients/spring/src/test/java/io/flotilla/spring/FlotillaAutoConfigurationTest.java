@@ -68,7 +68,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 /** The build runs this class on Boot 4, and with {@code -Pfull} again on Boot 3. */
 @Tag("slow")
 @Tag("clients")
-@FlotillaTest(nodes = 2, config = {"flotilla.access = on", "flotilla.cluster.groups = 1"})
+@FlotillaTest(nodes = 2, config = {"flotilla.access = on", "flotilla.insecure = on", "flotilla.cluster.groups = 1"})
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FlotillaAutoConfigurationTest {
   private static final boolean IS_BOOT_3 = Boolean.getBoolean("boot3");

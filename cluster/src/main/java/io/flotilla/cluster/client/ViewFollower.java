@@ -109,7 +109,8 @@ public final class ViewFollower {
         if (rounds == ROUNDS_BEFORE_WARNING) {
           LOG.atLevel(severityOfSilence).log("No node responds at {}. A contact must have the node's flotilla.remoting.host, "
               + "spelled in the same way, and its flotilla.remoting.port. The node must be able to connect back, "
-              + "and both must use TLS or neither", contacts.given());
+              + "and both must use TLS or neither. For a cluster of 'up', flotilla.remoting.local-cluster must name its folder",
+              contacts.given());
         }
         yield searching(rounds + 1);
       }

@@ -47,6 +47,11 @@ public record JobSpec(String job, List<String> input, String output, int reducer
     return jar.isPresent() || options().isStreaming();
   }
 
+  /** Whether the job runs code or names files, which it does with the rights of the node's account. */
+  public boolean usesNodeAccount() {
+    return runsUserCode() || !options().files().isEmpty() || isPath(output) || input.stream().anyMatch(JobSpec::isPath);
+  }
+
   public JobOptions options() {
     return JobOptions.of(params);
   }
