@@ -4,7 +4,6 @@ import io.flotilla.tls.LocalCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +31,15 @@ final class TrialRun {
     List<Integer> ports = freePorts(PORTS_OF_NODE * NODES);
     String members = IntStream.range(0, NODES).mapToObj(node -> "trial%d=127.0.0.1:%d".formatted(node, ports.get(node)))
         .collect(Collectors.joining(","));
-    Path certificate = Path.of(LocalCertificate.FILE);
-    LocalCertificate.create(certificate);
-    Path config = Files.writeString(Path.of("trial.conf"), LocalCertificate.settingsFor(certificate).root().render());
+    LocalCertificate.create(Path.of(LocalCertificate.FILE));
     List<TrialLoad.Target> targets = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
       int rest = ports.get(NODES + node);
       int etcd = ports.get(2 * NODES + node);
       int zooKeeper = ports.get(3 * NODES + node);
-      String[] arguments = {"--id", "trial" + node, "--data", "data" + node, "--config", config.toString(),
-          "-Dflotilla.cluster.initial-nodes=" + members,
+      String[] arguments = {"--id", "trial" + node, "--data", "data" + node, "-Dflotilla.cluster.initial-nodes=" + members,
+          "-Dflotilla.remoting.tls.certificate=" + LocalCertificate.FILE, "-Dflotilla.remoting.tls.key=" + LocalCertificate.FILE,
+          "-Dflotilla.remoting.tls.ca=" + LocalCertificate.FILE,
           "-Dflotilla.remoting.port=" + ports.get(node), "-Dflotilla.http.port=" + rest, "-Dflotilla.etcd.port=" + etcd,
           "-Dflotilla.zookeeper.port=" + zooKeeper};
       Thread.ofPlatform().start(() -> System.exit(NodeMain.run(arguments)));
