@@ -177,14 +177,15 @@ class BadJobsTest {
   void bytesThatAreNotUtf8() throws IOException {
     Path file = folder.resolve("latin1.txt");
     Files.write(file, "caf\u00e9 noir\nplain\n".getBytes(StandardCharsets.ISO_8859_1));
-    JobRun.submit(cluster, builtIn("wordcount", file)).awaitFailure("byte 0 of " + file, "--encoding");
+    JobRun.submit(cluster, JobRun.job("wordcount", folder.resolve("undecoded"), 1, file.toString()))
+        .awaitFailure("byte 0 of " + file, "--encoding");
     assertRefused(builtIn("wordcount", file).put("encoding", "UTF-16LE"), 400, "extends ASCII");
 
-    JobRun run = JobRun.submit(cluster, builtIn("wordcount", file).put("encoding", "latin1"));
+    JobRun run = JobRun.submit(cluster, JobRun.job("wordcount", folder.resolve("decoded"), 1, file.toString()).put("encoding", "latin1"));
     run.awaitSuccess();
     assertThat(run.output()).containsExactly("caf\u00e9\t1", "noir\t1", "plain\t1");
 
-    JsonNode sorted = JobRun.submit(cluster, builtIn("sort", file)).awaitSuccess();
+    JsonNode sorted = JobRun.submit(cluster, JobRun.job("sort", folder.resolve("bytes"), 1, file.toString())).awaitSuccess();
     assertThat(sorted.path("counters").path("malformed.records").asLong()).isEqualTo(1);
   }
 

@@ -12,6 +12,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
@@ -72,7 +73,7 @@ public final class TransactionScenarios {
         TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup),
         TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite),
         TransactionStory.of("TX17", "StampBelongsToOneWrite", 3, TransactionScenarios::reusedStamp),
-        TransactionStory.of("TX18", "CopiesGetOneAnswerAtLevel7", 3, 7, TransactionScenarios::copies));
+        TransactionStory.of("TX18", "CopiesGetOneAnswerAtLevel1", 3, Level.FIRST, TransactionScenarios::copies));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
