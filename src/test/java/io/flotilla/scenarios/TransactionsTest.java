@@ -18,7 +18,7 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.simulation.kv.Bank;
 import io.flotilla.simulation.kv.ListHistory;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -200,7 +200,7 @@ class TransactionsTest {
   private void disturb(Path output) throws IOException {
     isProcessStarting = true;
     Process victim = new ProcessBuilder(Stream.concat(Stream.of(cluster.commandLine("n1").getFirst(), "-XX:TieredStopAtLevel=1",
-        "-D%s=%s".formatted(LocalClusterTls.FOLDER, cluster.folder()), "-cp",
+        "-D%s=%s".formatted(LocalClusterSettings.FOLDER, cluster.folder()), "-cp",
         System.getProperty("java.class.path"), Victim.class.getName()), cluster.contacts().stream()).toList())
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {

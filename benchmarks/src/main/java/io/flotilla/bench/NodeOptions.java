@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.EndpointVariable;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class NodeOptions {
 
   /** The settings with which the cluster client finds the certificate of a local cluster. */
   Config clientConfig() {
-    return ConfigFactory.parseMap(Map.of(LocalClusterTls.FOLDER, data.toString())).withFallback(ConfigFactory.load());
+    return ConfigFactory.parseMap(Map.of(LocalClusterSettings.FOLDER, data.toString())).withFallback(ConfigFactory.load());
   }
 
   List<URI> urls() throws IOException {

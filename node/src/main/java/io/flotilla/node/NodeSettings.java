@@ -23,7 +23,7 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.traffic.RequestMonitor;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     List<Contact> initial = NodeList.read(base, INITIAL_NODES);
     List<Contact> all = new ArrayList<>(initial);
     all.addAll(NodeList.read(base, CONTACTS));
-    Config withTls = LocalClusterTls.addTo(base, all.stream().map(Contact::address).toList());
+    Config withTls = LocalClusterSettings.addTo(base, all.stream().map(Contact::address).toList());
     Config config = RemotingConfig.of(withTls).withFallback(MessageSizes.followingZooKeeper(withTls, reference)).resolve();
     SettingsReader reader = SettingsReader.of(config);
     Contact self = self(reader);

@@ -10,7 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.http.ApiContract;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -142,7 +142,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** The settings with which a cluster client finds the certificate of this cluster. */
   public Config clientConfig() {
-    return ConfigFactory.parseMap(Map.of(LocalClusterTls.FOLDER, folder.toString())).withFallback(ConfigFactory.load());
+    return ConfigFactory.parseMap(Map.of(LocalClusterSettings.FOLDER, folder.toString())).withFallback(ConfigFactory.load());
   }
 
   /** The file with all settings of the node. */

@@ -12,7 +12,7 @@ import io.flotilla.os.DurableFiles;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.text.RawText;
 import io.flotilla.tls.LocalCertificate;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,7 @@ public final class NodeConfig {
     }
     try {
       Config config = ConfigFactory.parseFile(file.toFile());
-      Config given = LocalClusterTls.isUsedBy(config) ? config.withoutPath(REMOTING_TLS) : config;
+      Config given = LocalClusterSettings.usesCertificate(config) ? config.withoutPath(REMOTING_TLS) : config;
       return Optional.of(given.entrySet().stream().map(Map.Entry::getKey).filter(key -> !isPlanned(key))
           .collect(Collectors.toMap(key -> String.join(".", ConfigUtil.splitPath(key)), given::getString)));
     } catch (ConfigException _) {

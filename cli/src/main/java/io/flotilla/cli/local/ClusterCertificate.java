@@ -5,7 +5,7 @@ import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.tls.LocalCertificate;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +45,6 @@ final class ClusterCertificate {
   }
 
   private static boolean usesCertificate(Path folder, LocalNode node) {
-    return LocalClusterTls.isUsedBy(ConfigFactory.parseFile(NodeConfig.fileOf(folder, node.id()).toFile()));
+    return LocalClusterSettings.usesCertificate(ConfigFactory.parseFile(NodeConfig.fileOf(folder, node.id()).toFile()));
   }
 }

@@ -14,7 +14,7 @@ import io.flotilla.node.NodeIds;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.persistence.DataDirectory;
 import io.flotilla.tls.LocalCertificate;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
@@ -166,10 +166,21 @@ class LocalFilesTest {
     assertThat(certificateOfNodeWith("n1=127.0.0.1:7355")).isEmpty();
   }
 
+  @Test
+  void aNodeThatJoinsAProtectedClusterHasAccessControl() throws IOException {
+    LocalCertificate.create(folder.resolve(LocalCertificate.FILE));
+    NodeConfig.write(folder, PLAN.with(Optional.empty(), List.of(), Map.of("flotilla.access", "on")), PLAN.nodes().getFirst(), Map.of());
+
+    assertThat(nodeWith("n1=127.0.0.1:18080").http().controlsAccess()).isTrue();
+  }
+
   private Optional<String> certificateOfNodeWith(String contacts) {
-    NodeSettings node = NodeSettings.from(ConfigFactory.parseMap(Map.of("flotilla.node.id", "n6", "flotilla.cluster.contacts", contacts,
-        "flotilla.persistence.directory", folder.resolve("n6").toString(), LocalClusterTls.FOLDER, folder.toString())));
-    return TlsSettings.ofRemoting(node.config()).map(TlsSettings::certificate);
+    return TlsSettings.ofRemoting(nodeWith(contacts).config()).map(TlsSettings::certificate);
+  }
+
+  private NodeSettings nodeWith(String contacts) {
+    return NodeSettings.from(ConfigFactory.parseMap(Map.of("flotilla.node.id", "n6", "flotilla.cluster.contacts", contacts,
+        "flotilla.persistence.directory", folder.resolve("n6").toString(), LocalClusterSettings.FOLDER, folder.toString())));
   }
 
   @Test

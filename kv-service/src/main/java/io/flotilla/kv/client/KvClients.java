@@ -27,7 +27,7 @@ import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.OldKeys;
-import io.flotilla.tls.LocalClusterTls;
+import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.tls.RemotingTls;
 import io.flotilla.work.WholeStart;
 import java.security.SecureRandom;
@@ -101,7 +101,7 @@ public final class KvClients {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("a client needs at least one contact in the form host:port");
     }
-    Config systemConfig = systemConfig(LocalClusterTls.addTo(withDefaults, contacts));
+    Config systemConfig = systemConfig(LocalClusterSettings.addTo(withDefaults, contacts));
     ClientGate gate = new ClientGate(expectedCluster(withDefaults));
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     CallbackBatches groups = new CallbackBatches(Behaviors.setup(context -> {

@@ -9,19 +9,24 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 
-/** Gives a node or a cluster client the certificate of the local cluster that it connects to. So neither needs a setting. */
-public final class LocalClusterTls {
+/**
+ * Gives a node or a cluster client the certificate of the local cluster that it connects to, so that neither needs a setting. A node also
+ * gets the cluster's access control. Otherwise it would serve the protected keys to everyone.
+ */
+public final class LocalClusterSettings {
   /** The setting with the cluster's folder. */
   public static final String FOLDER = "flotilla.remoting.local-cluster";
 
+  private static final String ACCESS = "flotilla.access";
   private static final String PORT = "flotilla.remoting.port";
   private static final String CERTIFICATE = TlsSettings.REMOTING + ".certificate";
 
-  private LocalClusterTls() {}
+  private LocalClusterSettings() {}
 
   /**
-   * Returns the configuration with that certificate. Returns it unchanged if it has TLS of its own, or if no contact is a node that
+   * Returns the configuration with these settings. Returns it unchanged if it has TLS of its own, or if no contact is a node that
    * uses the certificate.
    *
    * @param contacts as {@code host:port}
@@ -33,26 +38,30 @@ public final class LocalClusterTls {
     }
     Path folder = reader.path(FOLDER);
     Path certificate = folder.resolve(LocalCertificate.FILE);
-    return Files.isReadable(certificate) && hasNodeAt(folder, contacts)
-        ? LocalCertificate.settingsFor(certificate).withFallback(root)
-        : root;
+    Optional<Config> contact = Files.isReadable(certificate) ? nodeAt(folder, contacts) : Optional.empty();
+    if (contact.isEmpty()) {
+      return root;
+    }
+    Config withCertificate = LocalCertificate.settingsFor(certificate).withFallback(root);
+    boolean isAccessAuto = root.hasPath(ACCESS) && reader.isAuto(ACCESS);
+    return isAccessAuto ? contact.get().withOnlyPath(ACCESS).withFallback(withCertificate) : withCertificate;
   }
 
   /** Whether the node with this configuration file, which {@code up} has written, uses the cluster's certificate. */
-  public static boolean isUsedBy(Config node) {
+  public static boolean usesCertificate(Config node) {
     return node.hasPath(CERTIFICATE) && Path.of(node.getString(CERTIFICATE)).endsWith(LocalCertificate.FILE);
   }
 
   /** Unlike {@code nodes.json}, the nodes' configuration files also exist while the cluster is down. */
-  private static boolean hasNodeAt(Path folder, Collection<String> contacts) {
+  private static Optional<Config> nodeAt(Path folder, Collection<String> contacts) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("conf"), "*.conf")) {
       for (Path file : files) {
         Config node = ConfigFactory.parseFile(file.toFile());
-        if (isUsedBy(node) && isAmong(node.getInt(PORT), contacts)) {
-          return true;
+        if (usesCertificate(node) && isAmong(node.getInt(PORT), contacts)) {
+          return Optional.of(node);
         }
       }
-      return false;
+      return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("%s = %s: cannot read its folder conf: %s".formatted(FOLDER, folder, e), e);
     }
