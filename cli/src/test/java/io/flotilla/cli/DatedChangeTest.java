@@ -15,11 +15,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which number the copies of an operator's change carry. The fake node's number grows with each read. */
 class DatedChangeTest {
   private static final int LOST = 0;
+  private static final String SHOP = "{'name':'shop','read':['a/'],'write':['b/'],'jobs':true}";
 
   private final CapturedCommandLine flotilla = new CapturedCommandLine();
   private final List<String> numbers = new CopyOnWriteArrayList<>();
@@ -32,7 +34,8 @@ class DatedChangeTest {
     node.createContext("/", exchange -> {
       try (exchange) {
         if (exchange.getRequestMethod().equals("GET")) {
-          answer(exchange, 200, "{'number':%d,'groups':['g2'],'names':[{'name':'app'}]}".formatted(number.incrementAndGet()));
+          answer(exchange, 200, "{'number':%d,'groups':['g2'],'names':[{'name':'app'},%s]}"
+              .formatted(number.incrementAndGet(), SHOP));
         } else {
           numbers.add(exchange.getRequestHeaders().getFirst("Flotilla-As-Of"));
           answer(exchange, next.next(), "{'detail':'it has %s'}".formatted(RegistryCommand.AsOf.OUTDATED));
@@ -61,6 +64,21 @@ class DatedChangeTest {
   void aChangeKeepsItsNumberOnceACopyIsLost(String command) throws IOException {
     assertThat(run(command, LOST, 409)).isEqualTo(1);
     assertThat(numbers).containsExactly("1", "1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"access add shop --token, jobs", "access add shop --jobs --read a/ --read b/, write", "access add shop --jobs --write a/, b/"})
+  void aChangeThatWouldDropAPermissionIsNotSent(String command, String dropped) throws IOException {
+    assertThat(run(command, 400)).isEqualTo(1);
+    assertThat(numbers).isEmpty();
+    assertThat(flotilla.err()).contains(dropped, "--replace");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"access add shop --replace", "access add shop --admin", "access add shop --jobs --write a --write b/"})
+  void aChangeThatDropsNothingOrNamesItIsSent(String command) throws IOException {
+    run(command, 400);
+    assertThat(numbers).hasSize(1);
   }
 
   @Test

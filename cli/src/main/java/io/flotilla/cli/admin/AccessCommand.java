@@ -45,6 +45,27 @@ public final class AccessCommand {
 
     @Option(names = "--admin", description = "everything, including this command and jobs from a jar")
     private boolean admin;
+
+    /** The permissions of this user that the options lack. */
+    private List<String> droppedFrom(JsonNode user) {
+      if (admin) {
+        return List.of();
+      }
+      Map<String, Boolean> kept = Map.of("admin", false, "operate", operate, "jobs", jobs);
+      List<String> readable = Stream.concat(read.stream(), write.stream()).toList();
+      return Stream.of(Stream.of("admin", "operate", "jobs").filter(flag -> user.path(flag).asBoolean() && !kept.get(flag)),
+          droppedPrefixes(user, "read", readable), droppedPrefixes(user, "write", write)).flatMap(dropped -> dropped).toList();
+    }
+
+    private static Stream<String> droppedPrefixes(JsonNode user, String kind, List<String> kept) {
+      return user.path(kind).valueStream().filter(old -> kept.stream().noneMatch(prefix -> covers(prefix, old.asText())))
+          .map(old -> kind + " " + old);
+    }
+
+    /** Only a prefix with the same scheme counts for objects and etcd's keys. */
+    private static boolean covers(String prefix, String old) {
+      return old.startsWith(prefix) && Stream.of("s3://", "etcd://").allMatch(scheme -> old.startsWith(scheme) == prefix.startsWith(scheme));
+    }
   }
 
   @Command(name = "list", description = "Lists the users with their permissions and token ids.")
@@ -57,10 +78,19 @@ public final class AccessCommand {
         + (access.path("accessControl").asBoolean() ? "" : "\nThis node also serves callers without a token: flotilla.access is not on."));
   }
 
-  @Command(name = "add", description = "Adds a user, or replaces its permissions.")
+  @Command(name = "add", description = "Adds a user, or sets all permissions of an existing one.")
   void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name, @Mixin PermissionOptions may,
-      @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken) throws IOException {
-    JsonNode added = Endpoints.ok(cluster.ofNames().send(Request.json("PUT", path("access", name),
+      @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken,
+      @Option(names = "--replace", description = "let an existing user lose the permissions that are not named") boolean mayDrop)
+      throws IOException {
+    DatedChange change = cluster.ofNames();
+    List<String> dropped = change.state().path("names").valueStream().filter(user -> user.path("name").asText().equals(name))
+        .flatMap(user -> may.droppedFrom(user).stream()).toList();
+    if (!dropped.isEmpty() && !mayDrop) {
+      throw new CommandFailedException("the user %s exists, and would lose: %s. Name these too, or add --replace. For another token, use 'access token'"
+          .formatted(name, String.join(", ", dropped)));
+    }
+    JsonNode added = Endpoints.ok(change.send(Request.json("PUT", path("access", name),
         Map.of("read", may.read, "write", may.write, "operate", may.operate, "jobs", may.jobs, "admin", may.admin))));
     String summary = "The permissions of %s: %s.".formatted(name, permissionsOf(added));
     if (withToken) {
