@@ -46,7 +46,6 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, C
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
 
-
   /** By default, request bodies may use this fraction of the heap (1/16). The rest leaves room for the copies that a body passes through. */
   private static final int HEAP_SHARE = 16;
 

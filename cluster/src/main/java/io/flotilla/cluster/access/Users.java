@@ -29,6 +29,7 @@ public final class Users {
   private final String localHash;
   private final Supplier<Optional<AccessList>> copy;
   private final InstantSource wallClock;
+  private volatile boolean hasSeenList;
 
   /** {@code localHash} is that of the node's local token. {@code copy} is asked only for other credentials. */
   public Users(AccessMode mode, String localHash, Supplier<Optional<AccessList>> copy, InstantSource wallClock) {
@@ -50,14 +51,20 @@ public final class Users {
     return anonymous;
   }
 
-  /** Whether the node must first read the access list to judge a caller, who may have sent a token with this hash. */
-  public boolean lacksListFor(Optional<String> tokenHash) {
-    boolean needsList = tokenHash.isPresent() ? !tokenHash.get().equals(localHash) : anonymous.isEmpty();
+  /** Whether the node must first read the access list to judge a caller with this token, or without one. */
+  public boolean lacksListFor(Optional<String> token) {
+    if (hasSeenList) {
+      return false;
+    }
+    boolean needsList = token.isPresent() ? !Secrets.hash(token.get()).equals(localHash) : anonymous.isEmpty();
     return needsList && lacksList();
   }
 
   public boolean lacksList() {
-    return copy.get().isEmpty();
+    if (!hasSeenList && copy.get().isPresent()) {
+      hasSeenList = true;
+    }
+    return !hasSeenList;
   }
 
   /** Empty if the token is unknown, expired or revoked. */

@@ -39,7 +39,7 @@ public final class Credentials {
   public Caller callerOf(Request request) {
     Optional<String> header = request.header("Authorization");
     if (header.isPresent()) {
-      return hashOfToken(header.get()).flatMap(hash -> logins.useLink(hash).or(() -> ofToken(hash)))
+      return tokenOf(header.get()).map(Secrets::hash).flatMap(hash -> logins.useLink(hash).or(() -> ofToken(hash)))
           .orElseThrow(() -> refusalOf(request, true).refused());
     }
     Optional<Caller> loggedIn = logins.callerOf(request);
@@ -50,19 +50,15 @@ public final class Credentials {
         .orElseThrow(() -> refusalOf(request, false).refused());
   }
 
-  private static Optional<String> hashOfToken(String header) {
+  private static Optional<String> tokenOf(String header) {
     boolean isBearer = header.regionMatches(true, 0, BEARER, 0, BEARER.length());
-    return isBearer ? Optional.of(Secrets.hash(header.substring(BEARER.length()).strip())) : Optional.empty();
+    return isBearer ? Optional.of(header.substring(BEARER.length()).strip()) : Optional.empty();
   }
 
   /** True until the node has read the users, unless the request's credential needs none. */
   public boolean needsMissingUsers(Request request) {
-    Optional<String> header = request.header("Authorization");
-    if (header.isEmpty()) {
-      return users.lacksListFor(Optional.empty());
-    }
-    String hash = hashOfToken(header.get()).orElse("");
-    return !logins.hasLink(hash) && users.lacksListFor(Optional.of(hash));
+    Optional<String> token = request.header("Authorization").map(header -> tokenOf(header).orElse(header));
+    return !(token.isPresent() && logins.hasLink(token.get())) && users.lacksListFor(token);
   }
 
   /** Completes on the connection's thread once the node has the users, the time is up, or the client has left. */

@@ -31,9 +31,13 @@ public final class Logins {
   private static final int MAX_PER_NAME = 100;
 
   private record Login(Caller caller, long endNanos) {
+    boolean hasEnded() {
+      return System.nanoTime() - endNanos >= 0;
+    }
+
     /** Empty after the end of the login, or of its token. */
     Optional<Caller> latest() {
-      return System.nanoTime() - endNanos < 0 ? caller.latest().get() : Optional.empty();
+      return hasEnded() ? Optional.empty() : caller.latest().get();
     }
   }
 
@@ -68,12 +72,12 @@ public final class Logins {
     return request.header("Cookie").isEmpty() ? Optional.empty() : hashOf(request).flatMap(this::find);
   }
 
-  boolean hasLink(String hash) {
+  boolean hasLink(String token) {
     if (!hasLinks) {
       return false;
     }
     synchronized (this) {
-      return links.containsKey(hash);
+      return links.containsKey(Secrets.hash(token));
     }
   }
 
@@ -84,6 +88,7 @@ public final class Logins {
 
   private synchronized Optional<Login> removeLink(String hash) {
     Optional<Login> link = Optional.ofNullable(links.remove(hash));
+    links.values().removeIf(Login::hasEnded);
     hasLinks = !links.isEmpty();
     return link;
   }

@@ -95,7 +95,7 @@ public final class Access {
 
   /** True until the node has read the access list, unless the call's credential needs none. */
   boolean lacksUsersFor(Call call) {
-    return call.method == Method.AUTHENTICATE ? users.lacksList() : users.lacksListFor(call.metadata.token().map(Secrets::hash));
+    return call.method == Method.AUTHENTICATE ? users.lacksList() : users.lacksListFor(call.metadata.token());
   }
 
   /** Refuses a wrong token, and with access control a call without a valid token or certificate. */
