@@ -60,8 +60,8 @@ public final class SingleBucket {
       if (!restore.hasLoaded()) {
         throw failure;
       }
-      throw new CommandFailedException(("%s\nThe restore of s3://%s is unfinished. The same command continues it. Otherwise "
-          + "the bucket can be removed after a day. Until then, --backup and --as restore another backup under another name.")
+      throw new CommandFailedException(("%1$s\nThe restore of s3://%2$s is unfinished, so the bucket is closed. The same command "
+          + "continues it. To give it up, run: flotilla files rb s3://%2$s")
           .formatted(failure.getMessage(), target), failure);
     }
   }

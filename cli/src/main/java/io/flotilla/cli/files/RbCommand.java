@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files rb}. */
-@Command(name = "rb", description = "Deletes a bucket. It must be empty, unless --force is given.")
+@Command(name = "rb", description = "Deletes a bucket. It must be empty, unless --force is given or its restore is unfinished.")
 final class RbCommand implements Callable<Integer> {
   @Parameters(paramLabel = "s3://BUCKET", converter = S3Url.BucketConverter.class, description = "the bucket")
   private S3Url bucket;
@@ -40,10 +40,8 @@ final class RbCommand implements Callable<Integer> {
 
   private void delete(StoreCalls store) throws IOException, InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
-    if (isForced && !store.versions().status(bucket).isEmpty()) {
-      destroyVersions(store.versions(), err);
-    } else if (isForced) {
-      RmCommand.deleteAll(store, store.objectsIn(bucket, err), err);
+    if (isForced) {
+      empty(store, err);
     }
     try {
       store.deleteBucket(bucket);
@@ -54,6 +52,21 @@ final class RbCommand implements Callable<Integer> {
       throw refusal;
     }
     err.println("deleted " + bucket);
+  }
+
+  private void empty(StoreCalls store, PrintWriter err) throws IOException, InterruptedException {
+    try {
+      if (store.versions().status(bucket).isEmpty()) {
+        RmCommand.deleteAll(store, store.objectsIn(bucket, err), err);
+      } else {
+        destroyVersions(store.versions(), err);
+      }
+    } catch (StoreRefusal refusal) {
+      // A bucket whose restore is unfinished cannot be listed, and need not be empty.
+      if (!refusal.hasCode("InvalidBucketState")) {
+        throw refusal;
+      }
+    }
   }
 
   private void destroyVersions(VersionCalls versions, PrintWriter err) throws IOException, InterruptedException {

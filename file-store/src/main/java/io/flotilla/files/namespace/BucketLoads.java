@@ -13,19 +13,23 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Restores buckets from backups. A bucket takes no other changes until its last version is loaded.
+ * Restores buckets from backups. A bucket is closed until its last version is loaded. Until then, it can be deleted with all
+ * its versions, which takes several steps.
  *
  * <p>A saved version names the pieces of its former cluster. A load that needs unknown pieces changes nothing, and
  * lists them. The sender then stores their bytes, and the namespace notes the new pieces for a day. So versions that
  * shared a piece share it again, and the sender needs no memory of its own.
  */
 final class BucketLoads {
-  /** How long a note, and a bucket whose restore has stopped, wait for the next load. */
+  /** Below this level, a bucket whose restore has stopped opens after a day, and cannot be deleted before. */
+  static final int LEVEL_THAT_DISCARDS = 8;
+  /** How long a note waits for the next load. */
   private static final long WAIT_MILLIS = Duration.ofDays(1).toMillis();
 
   private static final int MAX_MISSING = 10_000;
   private static final int LOAD_BYTES = 100;
   private static final int NOTES_PER_ALARM = 1_000;
+  private static final int DISCARD_WORK_PER_STEP = 1_000;
 
   /** It stays once the load is done, without an end. So a repeated restore finds its own bucket. */
   @Since(3)
@@ -33,13 +37,22 @@ final class BucketLoads {
     boolean isDone() {
       return endMillis == Rows.NEVER;
     }
+
+    BucketLoad withEnd(long millis) {
+      return new BucketLoad(backup, formerName, versions, lastPosition, millis);
+    }
   }
+
+  /** The bucket of an unfinished restore is being deleted. {@code dueMillis} is the time of the next step. */
+  @Since(LEVEL_THAT_DISCARDS)
+  record Discard(long dueMillis) {}
 
   @Since(3)
   record PieceNote(List<Piece> pieces, long endMillis) {}
 
   /** By the names of their buckets. */
   final Rows<BucketLoad> rows = new Rows<>(load -> LOAD_BYTES + load.lastPosition.length, BucketLoad::endMillis);
+  final Rows<Discard> discards = new Rows<>(_ -> LOAD_BYTES, discard -> Math.max(1, discard.dueMillis));
   final Rows<PieceNote> notes;
 
   /**
@@ -77,6 +90,9 @@ final class BucketLoads {
 
   NamespaceReply load(NamespaceCommand.LoadVersions load, Moment now) {
     String name = load.bucket().name();
+    if (discards.get(KeyBytes.of(name)).isPresent()) {
+      throw Refusal.BUCKET_STATE.because("the bucket %s is being deleted", name);
+    }
     BucketLoad before = rows.get(KeyBytes.of(name))
         .filter(known -> known.backup.equals(load.backup()) && known.formerName.equals(load.bucket().formerName()))
         .orElseGet(() -> begin(load, now));
@@ -113,6 +129,9 @@ final class BucketLoads {
 
   private BucketLoad begin(NamespaceCommand.LoadVersions load, Moment now) {
     SavedRecord.SavedBucket bucket = load.bucket();
+    if (load.after() > 0 && now.level() >= LEVEL_THAT_DISCARDS) { // Otherwise a late load would leave a closed, empty bucket.
+      throw Refusal.NO_SUCH_BUCKET.because("the bucket %s was deleted during its restore", bucket.name());
+    }
     buckets.create(bucket.name(), load.maxBuckets(), bucket.createdMillis());
     long top = buckets.folderOf(bucket.name());
     bucket.settings().stream().filter(setting -> !(setting instanceof Lifecycle))
@@ -165,14 +184,45 @@ final class BucketLoads {
     boolean _ = load.isDone() ? buckets.restoring.remove(bucket) : buckets.restoring.add(bucket);
   }
 
+  boolean canDiscard(String bucket, Moment now) {
+    return now.level() >= LEVEL_THAT_DISCARDS && buckets.restoring.contains(bucket);
+  }
+
+  /** Deletes some versions of an unfinished bucket. Returns true once it is an ordinary, empty bucket. */
+  boolean discardSome(String bucket, Moment now) {
+    long top = buckets.folderOf(bucket);
+    for (int work = 0; work < DISCARD_WORK_PER_STEP; ) {
+      Optional<Versions.Placed> first = versions.ceiling(top, KeyBytes.NONE);
+      if (first.isEmpty()) {
+        forget(bucket);
+        return true;
+      }
+      versions.removeDespiteLock(top, first.get().key(), first.get().kept(), now);
+      work += 1 + first.get().kept().version().pieces().size() / 2;
+    }
+    discards.put(KeyBytes.of(bucket), new Discard(now.timeMillis()));
+    return false;
+  }
+
+  /** A bucket that needs the next step of its deletion. */
+  Optional<String> dueDiscard(Moment now) {
+    return discards.due(now.timeMillis(), 1).stream().map(row -> KeyBytes.text(row.key())).findFirst();
+  }
+
   void forget(String bucket) {
+    discards.remove(KeyBytes.of(bucket));
     rows.remove(KeyBytes.of(bucket));
     buckets.restoring.remove(bucket);
   }
 
-  /** The bucket of a restore that has stopped becomes an ordinary one, so that it can be deleted. */
   void expire(Moment now) {
-    rows.due(now.timeMillis()).forEach(row -> forget(KeyBytes.text(row.key())));
+    for (Rows.Row<BucketLoad> stopped : rows.due(now.timeMillis())) {
+      if (now.level() < LEVEL_THAT_DISCARDS) {
+        forget(KeyBytes.text(stopped.key()));
+      } else { // A load without an end would count as done.
+        rows.put(stopped.key(), stopped.value().withEnd(now.timeMillis() + WAIT_MILLIS));
+      }
+    }
     notes.due(now.timeMillis(), NOTES_PER_ALARM).forEach(row -> notes.remove(row.key()));
   }
 

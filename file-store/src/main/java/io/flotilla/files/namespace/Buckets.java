@@ -90,8 +90,13 @@ final class Buckets {
     if (frozen.contains(bucket)) {
       throw Refusal.FROZEN.because("the bucket %s takes no changes until a snapshot is complete", bucket);
     }
+    return folderToUse(bucket);
+  }
+
+  /** Otherwise a part of a bucket would pass for the whole. */
+  long folderToUse(String bucket) {
     if (restoring.contains(bucket)) {
-      throw Refusal.BUCKET_STATE.because("the bucket %s takes no changes until its restore is complete", bucket);
+      throw Refusal.BUCKET_STATE.because("the bucket %s is closed until its restore is complete, or it is deleted", bucket);
     }
     return folderOf(bucket);
   }

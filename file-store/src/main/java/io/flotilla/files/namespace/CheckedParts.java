@@ -37,6 +37,7 @@ record CheckedParts(Namespace namespace) {
     namespace.settings.rows.addTo(items, TableSnapshot.SettingRow::new);
     namespace.expirations.passes.addTo(items, TableSnapshot.PassRow::new);
     namespace.loads.rows.addTo(items, TableSnapshot.LoadRow::new);
+    namespace.loads.discards.addTo(items, TableSnapshot.DiscardRow::new);
     return items.content();
   }
 

@@ -14,7 +14,7 @@ record Listings(Buckets buckets, Versions versions) {
   private static final int SEARCHED_PER_PAGE = 5_000;
 
   NamespaceReply objects(Listing listing) {
-    long top = buckets.folderOf(listing.bucket());
+    long top = buckets.folderToUse(listing.bucket());
     Page<ListedObject> page = Page.of(listing, KeyBytes.after(KeyBytes.of(listing.after())), from ->
         versions.current.ceiling(top, from).map(row -> itemOf(row.key(), row.value())));
     return new NamespaceReply.ObjectPage(page.items(), page.commonPrefixes(), page.next());
@@ -33,7 +33,7 @@ record Listings(Buckets buckets, Versions versions) {
   }
 
   NamespaceReply versions(NamespaceQuery.ListVersions query) {
-    long top = buckets.folderOf(query.listing().bucket());
+    long top = buckets.folderToUse(query.listing().bucket());
     Page<ListedVersion> page = Page.of(query.listing(), startOf(top, query), from -> versions.ceiling(top, from).map(placed -> {
       Version version = placed.kept().version();
       return new Page.Item<>(placed.position(), placed.key(), new ListedVersion(listed(placed.key(), version), version.id(),

@@ -35,7 +35,8 @@ final class Namespace {
   NamespaceReply.Nodes nodes = new NamespaceReply.Nodes(Optional.empty(), new TreeMap<>());
 
   private final List<Rows<?>> inHeap = List.of(chunks.chunks, buckets.rows, settings.rows, uploads.abandoned,
-      expirations.passes, snapshots.running, snapshots.outcomes, receipts.rows, attempts.rows, pins.rows, loads.rows);
+      expirations.passes, snapshots.running, snapshots.outcomes, receipts.rows, attempts.rows, pins.rows, loads.rows,
+      loads.discards);
   private final List<Rows<?>> inStore =
       List.of(versions.current.entries, chunks.pieces, uploads.open, uploads.parts, uploads.completed, loads.notes);
 
@@ -115,7 +116,7 @@ final class Namespace {
       case NamespaceQuery.GetBucket(var name)      -> buckets.describe(name);
       case NamespaceQuery.GetSetting get           ->
           new NamespaceReply.Setting(settings.find(buckets.folderOf(get.bucket()), get.kind()));
-      case NamespaceQuery.GetObject(var name)      -> reads.found(reads.object(name));
+      case NamespaceQuery.GetObject(var name)      -> reads.get(name);
       case NamespaceQuery.GetVersion get           -> reads.get(get);
       case NamespaceQuery.ListObjects(var listing) -> listings.objects(listing);
       case NamespaceQuery.ListVersions list        -> listings.versions(list);
@@ -148,6 +149,7 @@ final class Namespace {
     attempts.removeUpTo(now.timeMillis());
     uploads.expire(now);
     loads.expire(now);
+    loads.dueDiscard(now).ifPresent(bucket -> deleteBucket(bucket, now));
     pins.expire(now);
     if (!pins.holdPieces()) {
       chunks.endPieces(now);
@@ -157,6 +159,9 @@ final class Namespace {
   }
 
   private NamespaceReply deleteBucket(String bucket, Moment now) {
+    if (loads.canDiscard(bucket, now) && !loads.discardSome(bucket, now)) {
+      return new NamespaceReply.Done(); // The alarm continues.
+    }
     long folder = buckets.folderOf(bucket);
     buckets.remove(bucket);
     loads.forget(bucket);

@@ -27,6 +27,7 @@ record PublicReads(Buckets buckets, Settings settings, Reads reads, Listings lis
     ObjectName name = query.name();
     PublicAccess access = accessTo(name.bucket());
     require(query.id().isEmpty() && access.mayRead(name.key()));
+    long _ = buckets.folderToUse(name.bucket());
     if (buckets.refusalOf(name, new Condition.IfPresent()).isPresent()) {
       throw access.mayListKey(name.key()) ? Buckets.missing(name) : refusal();
     }

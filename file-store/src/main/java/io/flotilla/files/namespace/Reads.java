@@ -28,8 +28,13 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
         .flatMap(id -> chunks.find(id).stream()).toList());
   }
 
+  NamespaceReply.Found get(ObjectName name) {
+    long _ = buckets.folderToUse(name.bucket());
+    return found(object(name));
+  }
+
   NamespaceReply.Lookup get(NamespaceQuery.GetVersion query) {
-    long top = buckets.folderOf(query.name().bucket());
+    long top = buckets.folderToUse(query.name().bucket());
     KeptVersion kept = version(query.name(), query.id());
     return switch (kept.version()) {
       case DeleteMarker marker -> new NamespaceReply.FoundMarker(marker.id(), marker.modifiedMillis());

@@ -70,6 +70,9 @@ final class TableSnapshot {
   @Since(3)
   record LoadRow(byte[] key, BucketLoads.BucketLoad load) implements Item {}
 
+  @Since(BucketLoads.LEVEL_THAT_DISCARDS)
+  record DiscardRow(byte[] key, BucketLoads.Discard discard) implements Item {}
+
   @Since(3)
   record NoteRow(byte[] key, BucketLoads.PieceNote note) implements Item {}
 
@@ -109,6 +112,7 @@ final class TableSnapshot {
     namespace.expirations.passes.addTo(items, PassRow::new);
     namespace.pins.rows.addTo(items, PinRow::new);
     namespace.loads.rows.addTo(items, LoadRow::new);
+    namespace.loads.discards.addTo(items, DiscardRow::new);
     namespace.loads.notes.addTo(items, NoteRow::new);
     if (namespace.loads.indexShift != 0) {
       items.add(new IndexShift(namespace.loads.indexShift));
@@ -149,6 +153,7 @@ final class TableSnapshot {
         case PassRow(var key, var pass)             -> namespace.expirations.passes.put(key, pass);
         case PinRow(var key, var pin)               -> namespace.pins.rows.put(key, pin);
         case LoadRow(var key, var load)             -> namespace.loads.keep(KeyBytes.text(key), load);
+        case DiscardRow(var key, var discard)       -> namespace.loads.discards.put(key, discard);
         case NoteRow(var key, var note)             -> namespace.loads.notes.put(key, note);
         case IndexShift(long shift)                 -> namespace.loads.indexShift = shift;
         case ClocksItem(var clocks)                 -> namespace.calendar.use(clocks);

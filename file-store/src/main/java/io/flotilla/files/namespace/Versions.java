@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A current version that is an object is in {@link #current}. All other versions are in the {@link #history}.
- *   <li>A bucket with locks has its versioning enabled. There, only {@link #remove} destroys a version, and it checks the
- *       lock.
+ *   <li>A bucket with locks has its versioning enabled. Once it is open, only {@link #remove} destroys a version, and it
+ *       checks the lock.
  * </ol>
  */
 final class Versions {
@@ -100,11 +100,16 @@ final class Versions {
     if (kept.version() instanceof StoredVersion object && object.traits().isLocked(now.dateMillis(), bypassesGovernance)) {
       return false;
     }
+    removeDespiteLock(top, key, kept, now);
+    return true;
+  }
+
+  /** For the copies of an unfinished restore, which clients have never been promised. */
+  void removeDespiteLock(long top, String key, KeptVersion kept, Moment now) {
     destroy(top, key, kept, now);
     if (kept.isCurrent()) {
       history.newest(top, key).ifPresent(next -> makeCurrent(top, key, next.version()));
     }
-    return true;
   }
 
   private void destroy(long top, String key, KeptVersion kept, Moment now) {

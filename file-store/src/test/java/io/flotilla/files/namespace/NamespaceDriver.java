@@ -21,6 +21,7 @@ final class NamespaceDriver {
   static final List<String> CHAIN = List.of("n1", "n2", "n3");
   static final Duration AFTER_HOLD = Duration.ofSeconds(61);
 
+  private int level = Level.HIGHEST;
   private NamespaceMachine machine = newMachine();
   private long index;
   private long timeMillis;
@@ -29,10 +30,15 @@ final class NamespaceDriver {
     execute(new NamespaceCommand.CreateBucket("b", 10));
   }
 
-  private static NamespaceMachine newMachine() {
-    NamespaceMachine machine = new NamespaceMachine();
-    machine.useLevel(Level.HIGHEST);
-    return machine;
+  private NamespaceMachine newMachine() {
+    NamespaceMachine created = new NamespaceMachine();
+    created.useLevel(level);
+    return created;
+  }
+
+  void useLevel(int other) {
+    level = other;
+    machine.useLevel(other);
   }
 
   static ObjectName name(String key) {
@@ -109,11 +115,6 @@ final class NamespaceDriver {
     while (applyAlarm()) {
       // One alarm does a limited amount of work.
     }
-  }
-
-  /** It lasts until the next restart. */
-  void useLevel(int level) {
-    machine.useLevel(level);
   }
 
   void advance(Duration time) {

@@ -116,7 +116,7 @@ final class BlockingCalls<T> {
       case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_PIN, NO_SUCH_UPLOAD, NO_SUCH_VERSION -> Problem.of(Problem.Kind.NOT_FOUND, detail);
       case CONDITION_FAILED -> Problem.of(Problem.Kind.PRECONDITION_FAILED, detail);
       case INVALID_PART, PART_TOO_SMALL -> Problem.badRequest(detail);
-      case LOCKED, SOURCE_CHANGED -> Problem.of(Problem.Kind.CONFLICT, detail);
+      case LOCKED, SOURCE_CHANGED, BUCKET_STATE -> Problem.of(Problem.Kind.CONFLICT, detail);
       case QUOTA_EXCEEDED -> Problem.of(Problem.Kind.QUOTA_EXCEEDED, detail);
       case FULL, TOO_LARGE, KEY_TOO_LONG -> Problem.unavailable(detail, 1).dueToLimit("");
       case OUTCOME_UNKNOWN -> unknown.apply(detail);

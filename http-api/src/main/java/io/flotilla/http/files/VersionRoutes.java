@@ -16,14 +16,11 @@ import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Lists and restores object versions, for the console. */
 public final class VersionRoutes {
   private static final int MAX_VERSIONS = 100;
-  /** A retry of the restore would not help. */
-  private static final Set<Refusal> CONFLICTS = Set.of(Refusal.BUCKET_STATE, Refusal.NEEDS_UPGRADE);
 
   private record VersionJson(String version, long sizeBytes, long modifiedMillis, boolean current, boolean deleteMarker) {
     static VersionJson of(NamespaceReply.ListedVersion listed) {
@@ -81,7 +78,8 @@ public final class VersionRoutes {
         NamespaceReply.Stored stored = store.versions().restore(name, old, condition);
         return new RestoredJson(stored.id().toString(), stored.info().etag());
       } catch (StoreException refused) {
-        throw CONFLICTS.contains(refused.refusal()) ? Problem.of(Problem.Kind.CONFLICT, refused.getMessage()).refused() : refused;
+        // A retry of the restore would not help.
+        throw refused.refusal() == Refusal.NEEDS_UPGRADE ? Problem.of(Problem.Kind.CONFLICT, refused.getMessage()).refused() : refused;
       }
     });
   }

@@ -15,7 +15,8 @@ final class StoreCalls {
   /** Enough for an election, or for the start of this node's store. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Set<Refusal> LASTING = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.TOO_LARGE, Refusal.FULL, Refusal.QUOTA_EXCEEDED);
+  private static final Set<Refusal> LASTING = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.TOO_LARGE, Refusal.FULL, Refusal.QUOTA_EXCEEDED,
+      Refusal.BUCKET_STATE);
 
   private StoreCalls() {}
 

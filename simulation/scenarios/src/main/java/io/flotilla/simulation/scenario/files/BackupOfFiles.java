@@ -120,6 +120,7 @@ final class BackupOfFiles {
     versions().forEach(saved ->
         saved.pieces().forEach(piece -> bytes.put(piece, untilDone(backups -> backups.bytesOf(List.of(piece))))));
     List<SavedVersion> versions = versions();
+    giveUpRestore();
     int uploads = 0;
     for (int next = 0; next < versions.size(); next++) {
       NamespaceCommand.LoadVersions load = loadOf(next, next == versions.size() - 1);
@@ -138,6 +139,29 @@ final class BackupOfFiles {
     }
     require(uploads == bytes.size(), RESTORED, "%d uploads for %d pieces", uploads, bytes.size());
     checkCopy();
+  }
+
+  /** The bucket of a stopped restore is deleted, and a load of that restore arrives late. */
+  private void giveUpRestore() {
+    NamespaceCommand.LoadVersions first = loadOf(0, false);
+    untilDone(backups -> backups.load(first));
+    story.expect(() -> {
+      world.kernel().await(story.start(story.anyNode(), store -> store.deleteBucket(COPY)));
+      return !hasCopy();
+    }, "the bucket of a stopped restore cannot be deleted");
+    NamespaceCommand.LoadVersions late = loadOf(1, false);
+    story.on(story.anyNode(), service -> {
+      try {
+        return service.backups().load(late).isDone();
+      } catch (StoreException _) {
+        return false;
+      }
+    });
+    require(!hasCopy(), RESTORED, "a late load has brought back a deleted bucket");
+  }
+
+  private boolean hasCopy() {
+    return story.namespace.ask(new NamespaceQuery.GetBucket(COPY)) instanceof NamespaceReply.Bucket;
   }
 
   private NamespaceCommand.LoadVersions loadOf(int number, boolean isLast) {
