@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.cluster.backup.PartialBackup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -91,6 +92,11 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
   /** The parts that the cluster had, and the backup has left out. */
   public List<String> lacks() {
     return namesAt("lacks");
+  }
+
+  /** Whether the backup is complete. The name of a getter would make it a field of the file. */
+  public boolean hasAllData() {
+    return PartialBackup.savesAllData(lacks());
   }
 
   private List<String> namesAt(String field) {

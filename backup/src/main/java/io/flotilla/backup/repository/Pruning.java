@@ -133,7 +133,7 @@ public record Pruning(Repository repository, Retention retention, CommandContext
     }
     Instant now = context.now();
     Set<String> unwanted = new HashSet<>(listed);
-    unwanted.removeAll(retention.keptOf(listed, now));
+    unwanted.removeAll(retention.keptOf(listed, backups, now));
     SortedMap<String, List<String>> keptForParts = newestOfEachPart(backups.stream()
         .filter(backup -> listed.contains(backup.id())).toList(), now);
     keptForParts.keySet().retainAll(unwanted);

@@ -10,14 +10,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Which backups a prune keeps: the last ones, and the newest of each of the last days, weeks and months that have any.
  * Those are of UTC, and a week begins on Monday. The newest backup always stays.
+ *
+ * <p>The rules are applied to the complete backups alone, so no partial backup displaces one. They are also applied to all
+ * backups. Otherwise a repository of partial backups would keep only one.
  */
 public record Retention(int last, int days, int weeks, int months) {
-  /** The ids must be sorted, the oldest first. A backup from the future stays, and does not count. */
-  Set<String> keptOf(List<String> all, Instant now) {
+  /** The ids must be sorted, the oldest first. {@code readable} has the manifests of those that can be read. */
+  Set<String> keptOf(List<String> all, List<Manifest> readable, Instant now) {
+    Set<String> complete = readable.stream().filter(Manifest::hasAllData).map(Manifest::id).collect(Collectors.toSet());
+    Set<String> kept = keptAmong(all.stream().filter(complete::contains).toList(), now);
+    kept.addAll(keptAmong(all, now));
+    return kept;
+  }
+
+  /** A backup from the future stays, and does not count. */
+  private Set<String> keptAmong(List<String> all, Instant now) {
     List<String> ids = all.stream().filter(id -> !Manifest.isFromFuture(id, now)).toList();
     Set<String> kept = new TreeSet<>(all.subList(ids.size(), all.size()));
     kept.addAll(ids.reversed().stream().limit(Math.max(1, last)).toList());

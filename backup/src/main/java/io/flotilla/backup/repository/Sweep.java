@@ -150,13 +150,15 @@ public final class Sweep {
       return Optional.empty();
     }
     List<String> ids = manifests.stream().map(Version::name).map(Manifest::idOf).sorted().toList();
-    Set<String> byRules = retention.keptOf(Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList(), now);
-    Set<String> forParts = newestOfEachPart(manifests);
+    List<String> all = Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList();
+    List<Manifest> backups = keptWith(manifests);
+    Set<String> byRules = retention.keptOf(all, backups, now);
+    Set<String> forParts = Pruning.newestOfEachPart(backups, now).keySet();
     return ids.stream().filter(id -> byRules.contains(id) || forParts.contains(id)).findFirst();
   }
 
-  /** The ids that would stay for their parts if these manifests were undeleted. */
-  private Set<String> newestOfEachPart(List<Version> manifests) throws IOException {
+  /** The backups that would exist if these manifests were undeleted, the oldest first. */
+  private List<Manifest> keptWith(List<Version> manifests) throws IOException {
     List<Manifest> backups = new ArrayList<>(plan.kept());
     for (Version version : manifests) {
       try {
@@ -166,7 +168,7 @@ public final class Sweep {
       }
     }
     backups.sort(Comparator.comparing(Manifest::id));
-    return Pruning.newestOfEachPart(backups, now).keySet();
+    return backups;
   }
 
   private void destroyAll(Collection<List<Version>> files, List<Version> stored) throws IOException, InterruptedException {

@@ -108,6 +108,19 @@ class PruneTest {
   }
 
   @Test
+  void partialBackupsDisplaceNoCompleteOne() throws Exception {
+    List<String> ids = new ArrayList<>();
+    for (int day = 0; day < 6; day++) {
+      ids.add((day < 3 ? backUp() : backUp(Parts.FILES)).id());
+    }
+    Repository repository = new Repository(new FolderStorage(folder));
+
+    for (Retention rules : List.of(new Retention(2, 0, 0, 0), new Retention(0, 2, 0, 0))) {
+      assertThat(new Pruning(repository, rules, QUIET).plan().removed()).containsExactly(ids.get(0), ids.get(3));
+    }
+  }
+
+  @Test
   void packsStayIfAllBackupsAreMissing() throws Exception {
     backUp();
     Files.move(folder.resolve("backups"), folder.resolve("elsewhere"));

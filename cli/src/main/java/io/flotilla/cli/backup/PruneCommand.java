@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "prune", description =
     "Deletes old backups of a repository, and the packs that no backup needs. Needs no cluster.",
     footer = {"", "A backup stays if any rule keeps it, or if it is the newest with one of its parts. Days are in UTC.",
+      "Partial backups do not count against complete ones: --keep-last 3 keeps the last three complete backups too.",
       "Nothing is deleted if a backup that would stay is damaged, or the file backups/ID.json of any backup.",
       "Example: flotilla backup prune /mnt/backups/shop --keep-daily 7 --keep-weekly 4"})
 final class PruneCommand implements Callable<Integer> {

@@ -109,7 +109,7 @@ class FolderRepositoryTest {
     assertThat(JSON.readTree(cli.out()).path("keptForParts").path(withEtcd).toString()).isEqualTo("[\"etcd\"]");
     assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
     assertThat(cli.out()).contains(withFiles + " stays, because no newer backup has the files",
-        withEtcd + " stays, because no newer backup has etcd's keys", "Removed 2 backups", "3 stay");
+        withEtcd + " stays, because no newer backup has etcd's keys", "Removed 1 backup", "4 stay");
     assertThat(run("verify")).isZero();
   }
 
