@@ -89,7 +89,7 @@ class AllServicesTest {
     assertThat(store.get("writes").map(Entry::text)).contains("2");
     Await.until("the watcher has both changes", () -> watched.size() >= 2);
     assertThat(watched).containsExactly("before", "after");
-    flotilla("backup create tour.backup --data cluster --endpoint " + nodes.url(victim));
+    flotilla("backup create tour.backup/ --data cluster --endpoint " + nodes.url(victim));
     flotilla("backup verify tour.backup");
   }
 

@@ -127,7 +127,8 @@ class RevertedFolderTest {
 
   private Map<String, String> salvageCopyOf(String node) throws Exception {
     try (Stream<Path> copies = Files.list(cluster.folder().resolve(node).resolve("quarantine"))) {
-      Cli.Result result = Cli.run(folder, "backup", "salvage", "rescued.gz", copies.sorted().findFirst().orElseThrow().toString());
+      Cli.Result result = Cli.run(folder, "backup", "salvage", "rescued.gz", "--accept-loss",
+          copies.sorted().findFirst().orElseThrow().toString());
       assertThat(result.status()).as(result.err()).isZero();
       assertThat(result.out() + result.err()).doesNotContain("damaged");
     }

@@ -1,6 +1,7 @@
 package io.flotilla.backup;
 
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.access.Permissions;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads and verifies a backup, also one that was unpacked or compressed again. Each method throws a {@link BadFileException}
@@ -75,7 +77,21 @@ public final class BackupReader implements Closeable {
     return access;
   }
 
-  /** The same as plain lines. */
+  /**
+   * Whether the backup's cluster had access control. If the header does not say, the users do. Only those of S3 keys are
+   * needed without access control.
+   */
+  public boolean isProtected() {
+    return header.origin().hasAccessControl()
+        .orElseGet(() -> !access.names().values().stream().allMatch(BackupReader::isOnlyForS3));
+  }
+
+  private static boolean isOnlyForS3(Permissions user) {
+    boolean hasRole = user.admin() || user.operate() || user.jobs();
+    return !hasRole && Stream.concat(user.read().stream(), user.write().stream()).allMatch(prefix -> prefix.startsWith("s3://"));
+  }
+
+  /** The names and tokens as plain lines. */
   public byte[] accessLines(boolean withTokens) {
     return AccessLines.write(withTokens ? access : new AccessList(0, access.names(), new TreeMap<>()));
   }

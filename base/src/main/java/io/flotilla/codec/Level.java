@@ -31,7 +31,8 @@ package io.flotilla.codec;
  *
  * <p>Level 8: A session refuses a different write with a used sequence number. A job may name an encoding. A job lists the keys that it
  * writes, and below this level a failed job deletes none. A lifecycle rule can keep an upload beyond its lifetime. After a return
- * to copies of the data folders, the zxid and the ids of objects' versions can be raised.
+ * to copies of the data folders, the zxid and the ids of objects' versions can be raised. A backup names its cluster, and says whether that
+ * has access control. A bucket whose restore has stopped stays closed, and can be deleted.
  */
 public final class Level {
   /** The level of every group until it is raised. */

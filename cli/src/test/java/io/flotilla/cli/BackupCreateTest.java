@@ -112,6 +112,30 @@ class BackupCreateTest {
     assertThat(cli.err()).doesNotContain("does not know");
   }
 
+  /** Below level 3, only a header of the download names the parts. */
+  @ParameterizedTest
+  @CsvSource({"200, --json, 1", "200, --without=files, 0", "409, --json, 1", "409, --without=files, 0"})
+  void aFileThatWouldLackTheObjectsNeedsAnOptionThatNamesThem(int statusOfParts, String option, int status) throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext("/", exchange -> {
+      String path = exchange.getRequestURI().getPath();
+      if (path.equals("/v1/backup/parts") && statusOfParts != 200) {
+        ScriptedNode.refuse(exchange, statusOfParts);
+        return;
+      }
+      exchange.getResponseHeaders().add("Flotilla-Left-Out", "files");
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(path.equals("/v1/backup") ? wholeBackup()
+          : "{\"parts\":[{\"name\":\"files\",\"hasData\":true}]}".getBytes(StandardCharsets.UTF_8));
+      exchange.close();
+    });
+
+    assertThat(create(option)).as(cli.err()).isEqualTo(status);
+
+    assertThat(folder.toFile().list()).hasSize(1 - status);
+    assertThat(cli.err().contains("--without files")).isEqualTo(status == 1);
+  }
+
   @Test
   void aBrokenBackupStartsAgainWithTheSameId() throws IOException {
     assertThat(create(200, wholeBackup(), 2)).as(cli.err()).isZero();

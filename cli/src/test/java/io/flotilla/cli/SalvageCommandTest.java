@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.age.AgeKey;
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("tools")
 class SalvageCommandTest {
   private static final Path GOLDEN = Path.of("../src/test/compatibility/level-1/data.zip");
+  private static final Path LEVEL_7 = Path.of("../src/test/compatibility/level-7");
   private static final Path FORMAT_1 = Path.of("src/test/resources/golden/cluster-format-1.zip");
   /** Has only the snapshot of g3, which serves the keys from "x" to "y". */
   private static final String SNAPSHOT_OF_G3 = "rocksdb/000008.sst";
@@ -122,10 +127,58 @@ class SalvageCommandTest {
       writer.finish();
     }
 
-    assertThat(salvage(rescued, folder, "--base", base)).as(flotilla.err()).isZero();
+    assertRefused("--accept-loss", rescued, folder, "--base", base, "--trust-base");
+    assertThat(salvage(rescued, folder, "--base", base, "--trust-base", "--accept-loss")).as(flotilla.err()).isZero();
 
     assertThat(valuesOf(rescued)).containsEntry("a/account", "40");
     assertThat(flotilla.out()).containsOnlyOnce(base + " has a later write than g1");
+  }
+
+  @Test
+  void aBaseOfAnotherOrOfAnUnknownClusterIsRefused() throws IOException {
+    Path repository = unpack(LEVEL_7.resolve("backups.zip"), "foreign");
+
+    assertRefused("--trust-base", rescued, folder, "--base", LEVEL_7.resolve("backup.gz"));
+    assertRefused("but the folders belong to cluster", rescued, folder, "--base", repository, "--trust-base");
+  }
+
+  @Test
+  void theTreeAndEtcdsKeysComeFromTheFoldersAndALostPartMustBeNamed() throws IOException {
+    Path full = unpack(LEVEL_7.resolve("data.zip"), "full");
+
+    assertRefused("--without files,registers", rescued, full, "--accept-loss");
+    assertThat(salvage(rescued, full, "--without", "files,registers")).as(flotilla.err()).isZero();
+
+    BackupSummary summary = summaryOf(rescued);
+    BackupSummary earlier = summaryOf(LEVEL_7.resolve("backup.gz"));
+    assertThat(summary.znodes().znodes()).isEqualTo(earlier.znodes().znodes());
+    assertThat(summary.etcd().keys()).isEqualTo(earlier.etcd().keys());
+    assertThat(summary.records()).containsOnly(Map.entry("quotas", earlier.records().get("quotas")));
+    assertThat(summary.header().lacks()).containsExactly("files", "registers", "s3-keys");
+  }
+
+  @Test
+  void theOtherPartsComeFromTheBaseAndItsRepositoryKeepsTheFiles() throws IOException {
+    Path full = unpack(LEVEL_7.resolve("data.zip"), "full");
+    Path repository = unpack(LEVEL_7.resolve("backups.zip"), "earlier");
+
+    assertRefused("--without files", rescued, full, "--base", repository);
+    assertThat(salvage(repository, full, "--base", repository)).as(flotilla.err()).isZero();
+
+    assertThat(flotilla.out()).contains("ZooKeeper's tree: from " + full, "the files: from backup ", "the registers: from backup ");
+    try (Repository backups = new Repository(new FolderStorage(repository))) {
+      Manifest added = backups.manifest(backups.ids().getLast());
+      Manifest base = backups.manifest(backups.ids().reversed().get(1));
+      assertThat(added.summary().path("files")).isEqualTo(base.summary().path("files")).isNotEmpty();
+      assertThat(added.packs()).isEqualTo(base.packs());
+    }
+    assertThat(flotilla.run("backup", "verify", repository.toString())).as(flotilla.err()).isZero();
+  }
+
+  private static BackupSummary summaryOf(Path backup) throws IOException {
+    try (BackupReader reader = BackupReader.open(Files.newInputStream(backup))) {
+      return reader.summary();
+    }
   }
 
   @Test

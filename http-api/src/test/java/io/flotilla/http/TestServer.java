@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.backup.Origin;
 import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.backup.save.NodeBackups;
 import io.flotilla.cluster.ClusterDirectory;
@@ -195,7 +196,7 @@ final class TestServer implements AutoCloseable {
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
         new BackupRoutes(new NodeBackups(new NodeBackups.Platform(NO_GROUPS, new ClientTime(system, clock),
-            InstantSource.system(), Random::new, "test", Runnable::run), parts, ZnodeLimits.from(config))).routes(),
+            InstantSource.system(), Random::new, "test", () -> Origin.UNKNOWN, Runnable::run), parts, ZnodeLimits.from(config))).routes(),
         new PartRoutes(parts, notes, cluster.admission, () -> cluster.identity, http.bodies()).routes(),
         new PieceRoutes(Optional.empty(), http).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),

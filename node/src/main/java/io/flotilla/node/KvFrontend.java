@@ -1,8 +1,10 @@
 package io.flotilla.node;
 
 import com.typesafe.config.Config;
+import io.flotilla.backup.Origin;
 import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.backup.save.NodeBackups;
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
@@ -23,6 +25,7 @@ import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -47,7 +50,7 @@ final class KvFrontend implements ServiceFrontend {
     AccessClient access = new AccessClient(node.groups());
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     NodeBackups.Platform platform = new NodeBackups.Platform(node.groups(), node.time(), InstantSource.system(),
-        node::newRandom, BuildInfo.version(), blocking);
+        node::newRandom, BuildInfo.version(), () -> originOf(node, http), blocking);
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new TableRoutes(store.tables(), store.client(), http).routes(),
@@ -55,5 +58,11 @@ final class KvFrontend implements ServiceFrontend {
         new BackupRoutes(new NodeBackups(platform, ClusterParts.of(node), znodeLimits)).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
+  }
+
+  /** Until the upgrade is finished, the former release must be able to restore each backup. */
+  private static Origin originOf(NodeContext node, HttpContext http) {
+    return node.folderLevel() < Origin.LEVEL ? Origin.UNKNOWN
+        : new Origin(node.clusterId().map(id -> new ClusterId(id).toString()), Optional.of(http.settings().controlsAccess()));
   }
 }

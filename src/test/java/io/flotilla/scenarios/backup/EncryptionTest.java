@@ -53,11 +53,11 @@ class EncryptionTest {
         run backup create backups --data shop --json
         run backup prune backups --keep-last 1
         run backup verify backups
-        run backup create shop.gz.age --data shop
+        run backup create shop.gz.age --without files --data shop
         (unset FLOTILLA_BACKUP_KEY_FILE; run backup verify shop.gz.age)
         age-keygen -o other.key 2> /dev/null
         run backup verify shop.gz.age --key-file other.key
-        ./flotilla backup create - --data shop --key-file other.key | age -d -i other.key | age -r "$(age-keygen -y shop.key)" | run backup verify -
+        ./flotilla backup create - --without files --data shop --key-file other.key | age -d -i other.key | age -r "$(age-keygen -y shop.key)" | run backup verify -
         """)).containsSubsequence("2 objects", "Removed 1 backup", "is intact", "shop.gz.age has 1 key", "is encrypted", "status 1",
         "another key", "status 1", "standard input is intact");
   }

@@ -87,6 +87,7 @@ class EverythingTest {
       assertThat(restored.out()).as(restored.err())
           .contains("1 register", "1 S3 key", "the state machine sum", "2 buckets");
       assertThat(firstAnswer.join().body()).isEqualTo("value");
+      enableLifecycleRule(second);
       assertThat(stateOf(second)).isEqualTo(before);
       assertThat(Long.parseLong(second.send("GET", "/v1/kv/load", "").body())).isGreaterThanOrEqualTo(acknowledged);
       assertThat(second.send("PUT", "/v1/registers/leader?version=1", "late").statusCode()).isEqualTo(412);
@@ -122,11 +123,8 @@ class EverythingTest {
   private static void fillBuckets(S3Client s3) {
     s3.createBucket(request -> request.bucket("load"));
     s3.createBucket(request -> request.bucket(BUCKET).objectLockEnabledForBucket(true));
-    LifecycleRule rule =
-        LifecycleRule.builder().id("old").status("Enabled").filter(filter -> filter.prefix("tmp/"))
-            .expiration(end -> end.days(30)).build();
-    s3.putBucketLifecycleConfiguration(request ->
-        request.bucket(BUCKET).lifecycleConfiguration(rules -> rules.rules(rule)));
+    putRule(s3, LifecycleRule.builder().id("old").status("Enabled").filter(filter -> filter.prefix("tmp/"))
+        .expiration(end -> end.days(30)).build());
     s3.putObject(request -> request.bucket(BUCKET).key("a/locked").objectLockMode(ObjectLockMode.COMPLIANCE).tagging("k=v")
         .objectLockRetainUntilDate(Instant.now().plus(Duration.ofDays(1))).metadata(Map.of("by", "test")),
             RequestBody.fromString("1"));
@@ -136,6 +134,18 @@ class EverythingTest {
     s3.putObject(request -> request.bucket(BUCKET).key("deleted"), RequestBody.fromBytes(large));
     s3.deleteObject(request -> request.bucket(BUCKET).key("deleted"));
     s3.putObject(request -> request.bucket(BUCKET).key("empty"), RequestBody.empty());
+  }
+
+  private static void putRule(S3Client s3, LifecycleRule rule) {
+    s3.putBucketLifecycleConfiguration(request -> request.bucket(BUCKET).lifecycleConfiguration(rules -> rules.rules(rule)));
+  }
+
+  private void enableLifecycleRule(FullCluster cluster) {
+    try (S3Client s3 = cluster.s3(key)) {
+      LifecycleRule restored = s3.getBucketLifecycleConfiguration(request -> request.bucket(BUCKET)).rules().getFirst();
+      assertThat(restored.statusAsString()).isEqualTo("Disabled");
+      putRule(s3, restored.toBuilder().status("Enabled").build());
+    }
   }
 
   /** Returns a count that was acknowledged before the backup. */

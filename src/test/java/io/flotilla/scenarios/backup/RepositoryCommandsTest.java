@@ -57,10 +57,11 @@ class RepositoryCommandsTest {
         far backup create s3://backups/own --data store
         far backup verify s3://backups/shop
         run status --data shop
-        ./flotilla backup create - --data shop | tee other.gz | ./flotilla backup verify - 2>&1
+        run backup create photos --data shop; test -e photos || echo "no file"
+        ./flotilla backup create - --without files --data shop | tee other.gz | ./flotilla backup verify - 2>&1
         run status --data shop
         """)).containsSubsequence("Imported 1 row", "4 objects", "InvalidAccessKeyId", "status 1", "lies inside the cluster", "status 1",
-        "is intact", "The last backup is from", "standard input is intact", "lacks the files",
+        "is intact", "The last backup is from", "add --without files", "no file", "standard input is intact", "lacks the files",
         "and lacks the files and the S3 keys. The last complete one is from");
   }
 

@@ -36,6 +36,10 @@ import java.util.stream.Stream;
 final class Player implements AutoCloseable {
   private static final List<String> HEADERS = List.of("Content-Type", "ETag", "Flotilla-Version", "Location", "Allow",
       "Set-Cookie", "WWW-Authenticate", "Flotilla-Cacheable", "Flotilla-Offset");
+  /** These recorded commands leave out parts of their cluster. Since 2.0.0, an option must name those. */
+  private static final Map<String, String> NAMED_LOSSES = Map.of(
+      "backup create shop.gz --json", " --without files",
+      "backup salvage rescued.gz .flotilla/n1 --base shop.gz", " --without files,registers");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
 
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -149,7 +153,8 @@ final class Player implements AutoCloseable {
 
   private List<String> argumentsOf(Exchange exchange) {
     // Before 2.0.0, naming the folder of a snapshot as --log-dir accepted the lack of logs. Now only an option that names the loss does.
-    String command = exchange.command().replaceFirst("^zk import (\\S+) --log-dir \\1\\b", "$0 --without-last-writes");
+    String command = exchange.command().replaceFirst("^zk import (\\S+) --log-dir \\1\\b", "$0 --without-last-writes")
+        + NAMED_LOSSES.getOrDefault(exchange.command(), "");
     return Stream.of(command.split(" ")).map(this::expand).toList();
   }
 

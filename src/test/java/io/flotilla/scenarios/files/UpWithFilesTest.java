@@ -45,7 +45,7 @@ class UpWithFilesTest {
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
       first.createBucket(bucket -> bucket.bucket("logs"));
       first.putObject(object -> object.bucket("logs").key("a"), RequestBody.fromString("text"));
-      assertThat(run("backup", "create", "all.gz").err()).contains("lacks the files", "lacks the S3 keys");
+      assertThat(run("backup", "create", "all.gz", "--without", "files").err()).contains("lacks the files", "lacks the S3 keys");
       Await.until("n1 shows its chunk", () -> cluster.nodes().expect(200, "GET", "/v1/nodes/n1", "").path("chunks").asInt() > 0);
 
       cluster.nodes().kill("n1");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -74,7 +75,7 @@ class ExportAndImportTest {
     Cli.Result result = shell("""
         ./flotilla kv import all.jsonl
         ./flotilla kv put --ttl 1h t/all/leased 1 > /dev/null
-        ./flotilla kv export --prefix t/all/ | tee export.jsonl | ./flotilla kv import --overwrite -
+        ./flotilla kv export --prefix t/all/ | tee export.jsonl | ./flotilla kv import --overwrite --skip-leased -
         """);
 
     assertThat(result.out()).as(result.err()).isEqualTo("""
@@ -85,6 +86,36 @@ class ExportAndImportTest {
     assertThat(Files.readString(folder.resolve("export.jsonl")))
         .startsWith(lines.replaceFirst("}", ",\"first\":true}") + "{\"key\":\"t/all/leased\",\"value\":\"MQ==\",\"lease\":\"")
         .endsWith("\",\"last\":true}\n");
+  }
+
+  @Test
+  void aProtectedBackupKeepsItsTimesToLiveAndItsAccessControl() throws Exception {
+    for (String key : List.of("a", "b")) {
+      cluster.expect(200, "PUT", "/v1/kv/t/saved/%s?ttl=12h".formatted(key), "secret");
+    }
+    int port = LocalCluster.freePorts(8);
+    String up = "./flotilla up --detach --nodes 1 --http-port %d --data ".formatted(port);
+    try {
+      Cli.Result result = Cli.script(folder, """
+          exec 2>&1
+          ./flotilla backup create saved.gz
+          ./flotilla backup restore saved.gz --prefix t/saved/ --as t/again/
+          %1$s restored --restore saved.gz
+          curl -s -o /dev/null -w 'status %%{http_code}\\n' http://127.0.0.1:%2$d/v1/kv/t/saved/a
+          ./flotilla down --data restored
+          %1$s open
+          ./flotilla backup restore saved.gz --data open || echo refused
+          ./flotilla kv import saved.gz --data open || echo refused
+          ./flotilla backup restore saved.gz --data open --allow-open
+          """.formatted(up, port));
+
+      assertThat(result.out()).containsSubsequence("2 created", "access control is on", "Restored", "status 401",
+          "add --allow-open", "refused", "add --allow-open", "refused", "Restored");
+    } finally {
+      Cli.script(folder, "./flotilla down --data restored; ./flotilla down --data open");
+    }
+    String lease = cluster.expect(200, "GET", "/v1/kv?prefix=t/again/&delimiter=%7C", "").at("/items/1/lease").asText();
+    assertThat(cluster.expect(200, "GET", "/v1/leases/" + lease, "").path("ttl").asText()).matches("4\\d{7}ms|4\\d{4}s|7\\d\\dm");
   }
 
   @Test
@@ -205,8 +236,8 @@ class ExportAndImportTest {
             etcdctl put t/etcd/leased 1 --lease "$(etcdctl lease grant 600 | cut -d ' ' -f 2)"
             etcdctl put "$(printf '\\377')" 'not UTF-8'
           } > /dev/null
-          etcdctl get '' --prefix -w json | ./flotilla kv import --from etcd - || echo refused
-          etcdctl get '' --prefix -w json | ./flotilla kv import --from etcd --prefix t/ -
+          etcdctl get '' --prefix -w json | ./flotilla kv import --from etcd --skip-leased - || echo refused
+          etcdctl get '' --prefix -w json | ./flotilla kv import --from etcd --skip-leased --prefix t/ -
           ./flotilla kv export --prefix t/etcd/
           """);
 

@@ -2,10 +2,14 @@ package io.flotilla.backup.contents;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.cluster.metering.QuotaPart;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.files.FilePart;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
+import io.flotilla.zookeeper.gateway.TreeClient;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +31,19 @@ public final class Parts {
 
   private static boolean isMachine(String part) {
     return part.startsWith(MACHINE);
+  }
+
+  public static String ofMachine(String name) {
+    return MACHINE + name;
+  }
+
+  /** The part that has a service's group, unless an application's service has named its part itself. */
+  public static String ofGroup(String groupId) {
+    return switch (groupId) {
+      case TreeClient.GROUP -> TREE;
+      case EtcdGroup.ID     -> ETCD;
+      default               -> groupId.equals(NamespaceClient.GROUP) ? FILES : ofMachine(GroupKinds.of(groupId));
+    };
   }
 
   /** Whether only the application's program has the part's code. */

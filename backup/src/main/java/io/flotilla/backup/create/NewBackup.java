@@ -95,8 +95,11 @@ public final class NewBackup {
     boolean keysOnly = options.keysOnly || options.without.stream().anyMatch(Parts::isOfApplication);
     Optional<List<String>> parts = cluster.map(PartCalls.Cluster::hasData).map(hasData ->
         hasData.keySet().stream().filter(part -> hasData.get(part) && saves(part, hasRepository)).toList());
-    return new Download(calls, id,
-        new BackupChoice(keysOnly, options.without.contains(Parts.TREE), options.without.contains(Parts.ETCD), parts), context);
+    if (hasFileStore() && !hasRepository && !options.without.contains(Parts.FILES)) {
+      throw new CommandFailedException("a single file cannot hold the objects of the file store, so no backup was made. "
+          + "Name a repository: a folder, with a final slash, or s3://BUCKET/FOLDER. To save only the rest, add --without files");
+    }
+    return new Download(calls, id, new BackupChoice(keysOnly, options.without, parts), context);
   }
 
   private boolean saves(String part, boolean hasRepository) {

@@ -50,18 +50,18 @@ public final class Saving {
    *
    * @param byMoment the parts in the order of their moments
    * @param inFile the same parts in the order of their lines
-   * @param header is called once all moments are fixed
-   * @param blocking compresses the pages
+   * @param header is called once all moments are fixed, and may block
+   * @param blocking makes the header, and compresses the pages
    */
   public static CompletionStage<Saving> begin(List<PartSaver> byMoment, List<PartSaver> inFile,
       Supplier<BackupHeader> header, Executor blocking) {
-    return beginFrom(0, byMoment).thenApply(_ -> {
+    return beginFrom(0, byMoment).thenApplyAsync(_ -> {
       BackupHeader described = header.get();
       for (PartSaver part : inFile) {
         described = part.describe(described);
       }
       return new Saving(inFile, described, blocking);
-    });
+    }, blocking);
   }
 
   private static CompletionStage<Boolean> beginFrom(int number, List<PartSaver> parts) {

@@ -10,6 +10,8 @@ import io.flotilla.text.Printable;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
@@ -66,7 +68,8 @@ public record Repository(Storage storage) implements Closeable {
     }
   }
 
-  private Optional<String> cluster() throws IOException {
+  /** The id of the cluster that it belongs to. Empty if it is not a repository yet. */
+  public Optional<String> cluster() throws IOException {
     JsonNode root;
     try {
       root = Manifest.JSON.readTree(plainRoot());
@@ -155,6 +158,14 @@ public record Repository(Storage storage) implements Closeable {
 
   public SliceIndex index(Manifest backup) throws IOException {
     return new SliceIndex(fetch(backup.indexName(), backup.indexSha256()));
+  }
+
+  /** For a new backup with the same files. */
+  public void copyIndex(Manifest backup, LocalFile draft) throws IOException {
+    try (LocalFile index = fetch(backup.indexName(), backup.indexSha256());
+        InputStream in = index.read(); OutputStream out = draft.write()) {
+      in.transferTo(out);
+    }
   }
 
   private LocalFile fetch(String name, String sha256) throws IOException {

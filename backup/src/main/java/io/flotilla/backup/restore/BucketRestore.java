@@ -1,6 +1,7 @@
 package io.flotilla.backup.restore;
 
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.Fields;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.backup.calls.PartCalls;
 import io.flotilla.backup.contents.FileTally;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** Restores buckets from the records of a backup, one after another. */
@@ -101,15 +103,27 @@ final class BucketRestore implements Closeable {
     load = Optional.empty();
     Optional<SavedRecord.SavedBucket> target = targets.apply(bucket).map(saved::named);
     if (target.isPresent()) {
-      load = Optional.of(new PartLoad(cluster, Parts.FILES, backup, List.of(SavedRecord.CODEC.encode(target.get()))));
+      // The rules would delete all that has become old enough since the backup, which may be why it is restored.
+      byte[] head = SavedRecord.CODEC.encode(target.get().withRulesDisabled());
+      load = Optional.of(new PartLoad(cluster, Parts.FILES, backup, List.of(head)));
       if (!load.get().wasDone()) {
         hasLoaded = true;
         reportPolicy(saved, target.get());
+        reportRules(target.get());
       }
     }
   }
 
-  /** A policy applies from the bucket's first object on, so a restore that stops must have reported it too. */
+  private void reportRules(SavedRecord.SavedBucket target) {
+    if (!target.enabledRules().isEmpty()) {
+      String ids = target.enabledRules().stream().map(Fields::quoted).collect(Collectors.joining(", "));
+      context.say(("s3://%1$s has its lifecycle rules disabled, so that they delete no restored object. To enable %2$s again, "
+          + "get the rules with 'aws s3api get-bucket-lifecycle-configuration --bucket %1$s', set their Status to Enabled, and "
+          + "store them with put-bucket-lifecycle-configuration.").formatted(target.name(), ids));
+    }
+  }
+
+  /** It is reported at once, because a command that continues the restore skips the finished buckets. */
   private void reportPolicy(SavedRecord.SavedBucket saved, SavedRecord.SavedBucket target) {
     if (target.isPublic()) {
       context.say("s3://%s is public: it has the policy that it had at the time of the backup.".formatted(target.name()));

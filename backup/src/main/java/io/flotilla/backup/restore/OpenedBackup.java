@@ -2,17 +2,21 @@ package io.flotilla.backup.restore;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.DamagedException;
 import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.PackCheck;
 import io.flotilla.backup.repository.Repository;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A backup that is ready to be read several times.
@@ -73,15 +77,41 @@ public record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) i
     }
   }
 
+  /** For a backup that the user has not named. {@code without} has the parts that the restore excludes anyway. */
+  public void throwIfPartial(Set<String> without) throws IOException {
+    if (packs.isEmpty()) {
+      return;
+    }
+    Manifest newest = packs.get().manifest;
+    List<String> lacks = newest.lacks().stream().filter(part -> !without.contains(part)).toList();
+    if (!PartialBackup.savesAllData(lacks)) {
+      String instead = newestWhere(Manifest::hasAllData).map("The newest complete one needs --backup %s."::formatted)
+          .orElse("No backup is complete.");
+      throw new CommandFailedException("the newest backup, %s, lacks %s, so nothing was changed. %s To restore the partial one, add --backup %s"
+          .formatted(newest.id(), Parts.describe(lacks), instead, newest.id()));
+    }
+  }
+
+  /** See {@link BackupReader#isProtected}. */
+  public boolean isProtected() throws IOException {
+    try (BackupReader reader = read()) {
+      return reader.isProtected();
+    }
+  }
+
   /** The id of the backup with this SHA-256, if it is in the same repository. */
   Optional<String> idOf(String sha256) throws IOException {
-    for (String id : packs.isPresent() ? packs.get().repository.ids() : List.<String>of()) {
+    return newestWhere(manifest -> manifest.summary().path("sha256").asText().equals(sha256));
+  }
+
+  private Optional<String> newestWhere(Predicate<Manifest> fits) throws IOException {
+    for (String id : packs.isPresent() ? packs.get().repository.ids().reversed() : List.<String>of()) {
       try {
-        if (packs.get().repository.manifest(id).summary().path("sha256").asText().equals(sha256)) {
+        if (fits.test(packs.get().repository.manifest(id))) {
           return Optional.of(id);
         }
       } catch (DamagedException _) {
-        // No restore could continue with this backup.
+        // No restore could use this backup.
       }
     }
     return Optional.empty();

@@ -6,6 +6,7 @@ import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.ReplicaEntry;
 import io.flotilla.kv.salvage.Meta;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -28,6 +29,18 @@ final class ClusterCheck {
         node.cluster().ifPresent(id -> firsts.putIfAbsent(id, "%s belongs to cluster %s".formatted(path, id))));
     if (firsts.size() > 1) {
       throw new IOException(RULE + String.join(", and ", firsts.values()));
+    }
+  }
+
+  /** Otherwise the keys of a foreign base could replace those that have survived. */
+  static void requireSame(Optional<String> ofFolders, Optional<String> ofBase, String base, boolean isTrusted) {
+    if (ofFolders.isPresent() && ofBase.isPresent() && !ofFolders.equals(ofBase)) {
+      throw new CommandFailedException("%s is of cluster %s, but the folders belong to cluster %s, so no backup was written. "
+          .formatted(base, ofBase.get(), ofFolders.get()) + "Name a backup of this cluster, or leave out --base");
+    }
+    if ((ofFolders.isEmpty() || ofBase.isEmpty()) && !isTrusted) {
+      throw new CommandFailedException(("nothing proves that %s is of this cluster, because %s no cluster id, so no backup was written. "
+          + "If you are sure that it is, add --trust-base").formatted(base, ofBase.isEmpty() ? "it has" : "the folders have"));
     }
   }
 

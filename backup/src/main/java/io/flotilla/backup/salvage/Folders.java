@@ -2,6 +2,7 @@ package io.flotilla.backup.salvage;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.salvage.GroupId;
@@ -112,6 +113,11 @@ public final class Folders implements Closeable {
 
   Map<Path, StoredNode> nodes() {
     return nodes;
+  }
+
+  /** Empty if all nodes have joined under level 1. */
+  Optional<String> cluster() {
+    return nodes.values().stream().flatMap(node -> node.cluster().stream()).map(ClusterId::toString).findFirst();
   }
 
   List<Replica> replicas() {

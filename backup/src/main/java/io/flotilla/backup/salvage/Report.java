@@ -1,7 +1,5 @@
 package io.flotilla.backup.salvage;
 
-import io.flotilla.cluster.registry.GroupKinds;
-import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.salvage.Election;
 import io.flotilla.kv.salvage.Meta;
@@ -10,9 +8,7 @@ import io.flotilla.kv.salvage.Source;
 import io.flotilla.kv.salvage.Survivor;
 import io.flotilla.kv.salvage.Verdicts;
 import io.flotilla.text.Printable;
-import io.flotilla.zookeeper.gateway.TreeClient;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,21 +23,23 @@ final class Report {
   private static final int LISTED_KEYS = 10;
 
   private final Salvage salvage;
+  private final OtherParts parts;
   private final List<String> damagedFolders;
   private final List<Path> unprovenFolders;
   private final List<String> warnings = new ArrayList<>();
   private final List<Key> leftOut = new ArrayList<>();
 
-  Report(Salvage salvage, List<String> damagedFolders, List<Path> unprovenFolders) {
+  Report(Salvage salvage, OtherParts parts, List<String> damagedFolders, List<Path> unprovenFolders) {
     this.salvage = salvage;
+    this.parts = parts;
     this.damagedFolders = damagedFolders;
     this.unprovenFolders = unprovenFolders;
   }
 
-  /** The replicas are still used, because the base may be of another cluster. */
+  /** The replicas are still used, because a majority has elected them. */
   void onNewerBase(Source source, String base) {
     warnings.add("%s: %s has a later write than %s, and was not used. ".formatted(shown(source), base, groupOf(source))
-        + "The folders may be old copies, or the base is of another cluster.");
+        + "The folders may be old copies.");
   }
 
   void onLeftOut(Key notUtf8) {
@@ -52,9 +50,29 @@ final class Report {
     return Stream.concat(damagedFolders.stream(), salvage.damage().stream()).toList();
   }
 
-  List<String> ofLoss() {
-    return Stream.concat(damage().stream(), salvage.sources().stream().filter(Source::isLoss).map(Report::doubtAbout))
-        .toList();
+  /** What is lost, or may be. A user who names a base accepts the loss of later writes. */
+  List<String> losses(Optional<Rescue.Base> base) {
+    List<String> lines = new ArrayList<>();
+    if (base.isEmpty()) {
+      if (salvage.meta().isEmpty()) {
+        lines.add(ofMeta(base));
+      }
+      salvage.sources().stream().filter(Report::isInDoubt).forEach(source -> lines.add(doubtAbout(source)));
+      salvage.undecided().forEach(transaction -> lines.add(ofUndecided(transaction)));
+    }
+    lines.addAll(warnings);
+    ofLeftOut().ifPresent(lines::add);
+    return lines;
+  }
+
+  private static boolean isInDoubt(Source source) {
+    return source.isLoss() || source.state() == Source.State.IN_MOVE;
+  }
+
+  private Optional<String> ofLeftOut() {
+    return leftOut.stream().findFirst().map(first ->
+        "Left out %s that a backup cannot have, because they are not UTF-8. The first has the bytes %s."
+            .formatted(count(leftOut.size()), HexFormat.of().formatHex(first.utf8())));
   }
 
   List<String> ofResult(Optional<Rescue.Base> base, Map<Source, Spool.Section> fromBase,
@@ -63,29 +81,20 @@ final class Report {
     lines.add(ofMeta(base));
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
     salvage.lostGroups().forEach(group -> lines.add(group + ": no replica is left."));
-    salvage.otherGroups().forEach(group -> lines.add(switch (group) {
-      case TreeClient.GROUP -> group
-          + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE";
-      case EtcdGroup.ID -> group
-          + ": left out. To get etcd's keys from an earlier backup, run: flotilla backup restore --only-etcd FILE";
-      default -> "%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group));
-    }));
+    lines.addAll(parts.describe());
     for (Source source : salvage.sources()) {
       if (fromBase.containsKey(source)) {
         lines.add(ofBase(source, fromBase.get(source), base.orElseThrow()));
-      } else if (source.isLoss() || source.state() == Source.State.IN_MOVE) {
+      } else if (isInDoubt(source)) {
         lines.add(doubtAbout(source));
       }
     }
     lines.addAll(warnings);
-    if (!leftOut.isEmpty()) {
-      lines.add("Left out %s that a backup cannot have, because they are not UTF-8. The first has the bytes %s."
-          .formatted(count(leftOut.size()), HexFormat.of().formatHex(leftOut.getFirst().utf8())));
-    }
+    ofLeftOut().ifPresent(lines::add);
     salvage.undecided().forEach(transaction -> lines.add(ofUndecided(transaction)));
     unprovenFolders.forEach(folder ->
         lines.add("Nothing proves that %s belongs to the same cluster as the other folders.".formatted(folder)));
-    if (elections().anyMatch(election -> !election.hasMajority())) {
+    if (Stream.concat(elections(), parts.elections()).anyMatch(election -> !election.hasMajority())) {
       lines.add("Groups without a majority may lack their last writes, even parts of transactions.");
     }
     if (salvage.sources().stream().anyMatch(Source::isLoss) || !fromBase.isEmpty()) {
@@ -113,7 +122,7 @@ final class Report {
     return "%s: %s %s%s".formatted(name, count(keys), originOf(group.election()), remark);
   }
 
-  private static String originOf(Election election) {
+  static String originOf(Election election) {
     return "from %s, up to entry %s, %s a majority.".formatted(
         election.winner().place(), election.lastIndex(), election.hasMajority() ? "with" : "without");
   }
@@ -124,8 +133,7 @@ final class Report {
       case PARTIAL -> "%s has only a part of this range.".formatted(groupOf(source));
       case CURRENT, MINORITY, IN_MOVE, OUTDATED -> "The replica of %s is older.".formatted(groupOf(source));
     };
-    return "%s: %s from %s, as of %s. %s".formatted(shown(source), count(section.keys()), base.name(),
-        base.header().time().truncatedTo(ChronoUnit.SECONDS), reason);
+    return "%s: %s from %s. %s".formatted(shown(source), count(section.keys()), base.describe(), reason);
   }
 
   private static String doubtAbout(Source source) {

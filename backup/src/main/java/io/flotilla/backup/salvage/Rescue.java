@@ -2,7 +2,13 @@ package io.flotilla.backup.salvage;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Origin;
+import io.flotilla.backup.contents.Summaries;
+import io.flotilla.backup.restore.OpenedBackup;
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.salvage.GroupId;
@@ -11,6 +17,7 @@ import io.flotilla.kv.salvage.Replica;
 import io.flotilla.kv.salvage.Salvage;
 import io.flotilla.kv.salvage.Source;
 import io.flotilla.kv.store.ReplayedStore;
+import io.flotilla.work.CommandContext;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,20 +26,35 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One run of {@code flotilla backup salvage}. Call {@link #addBase} if there is one, then {@link #collect}, and then
- * {@link #write}.
+ * One run of {@code flotilla backup salvage}. Call {@link #addBase} if there is one, then {@link #collect}, check the
+ * losses, and then call {@link #write}.
  */
 public final class Rescue {
   /** An earlier backup, with the names in it. */
-  record Base(String name, BackupHeader header, AccessList access) {}
+  record Base(OpenedBackup backup, BackupSummary summary, AccessList access, boolean isProtected) {
+    String name() {
+      return backup.name();
+    }
+
+    BackupHeader header() {
+      return summary.header();
+    }
+
+    String describe() {
+      return "%s, as of %s".formatted(name(), Summaries.timeOf(summary));
+    }
+  }
 
   private final Salvage salvage;
+  private final Optional<String> cluster;
+  private final OtherParts parts;
   private final Report report;
   private final Spool spool;
   private final Consumer<String> progress;
@@ -43,15 +65,19 @@ public final class Rescue {
   /**
    * Replays all groups, and finds the source of each key.
    *
+   * @param without the parts that the user has excluded
    * @param progress receives a line for each group
    * @throws IOException the folders belong to different clusters, or have no replica that can be read
    */
-  public Rescue(Folders folders, Spool spool, Consumer<String> progress) throws IOException {
+  public Rescue(Folders folders, Spool spool, Set<String> without, Consumer<String> progress) throws IOException {
     this.spool = spool;
     this.progress = progress;
-    salvage = new Salvage(folders.replicas(), group -> progress.accept("Replaying %s ...".formatted(group)));
-    report = new Report(salvage, folders.damage(), ClusterCheck.unproven(folders.nodes(), salvage.meta()));
-    if (salvage.groups().isEmpty() && salvage.meta().isEmpty()) {
+    Consumer<String> onGroup = group -> progress.accept("Replaying %s ...".formatted(group));
+    cluster = folders.cluster();
+    salvage = new Salvage(folders.replicas(), onGroup);
+    parts = new OtherParts(salvage, without, onGroup);
+    report = new Report(salvage, parts, folders.damage(), ClusterCheck.unproven(folders.nodes(), salvage.meta()));
+    if (salvage.groups().isEmpty() && salvage.meta().isEmpty() && parts.elections().findAny().isEmpty()) {
       report.damage().forEach(progress);
       boolean hasWitness = folders.replicas().stream().anyMatch(replica -> replica.peer().isWitness());
       throw new IOException("These folders have no replica that can be read, so there is nothing to salvage"
@@ -59,8 +85,30 @@ public final class Rescue {
     }
   }
 
-  /** Reads and verifies an earlier backup, and takes the ranges in which it has more than the replicas. */
-  public void addBase(String name, BackupReader reader) throws IOException {
+  /**
+   * Reads and verifies an earlier backup, and takes the ranges and parts in which it has more than the replicas.
+   *
+   * @param isTrusted whether the user vouches for a base whose cluster is unknown
+   * @param keepsFiles whether the new backup goes to the base's repository, which has the bytes of the files
+   */
+  public void addBase(OpenedBackup backup, boolean isTrusted, boolean keepsFiles, CommandContext context) throws IOException {
+    try (BackupReader reader = BackupReader.open(backup.file().read("reading the base", context))) {
+      ClusterCheck.requireSame(cluster, clusterOf(backup, reader.header()), backup.name(), isTrusted);
+      addKeys(backup.name(), reader);
+      base = Optional.of(new Base(backup, reader.summary(), reader.access(), reader.isProtected()));
+      parts.addBase(base.get(), keepsFiles);
+    }
+  }
+
+  /** A repository knew its cluster before backups did, unless its owner had to write its root again. */
+  private static Optional<String> clusterOf(OpenedBackup backup, BackupHeader header) throws IOException {
+    if (header.origin().cluster().isPresent() || backup.packs().isEmpty()) {
+      return header.origin().cluster();
+    }
+    return backup.packs().get().repository().cluster().filter(id -> ClusterId.parse(id).isPresent());
+  }
+
+  private void addKeys(String name, BackupReader reader) throws IOException {
     Optional<SavedKey> next = reader.next();
     for (Source source : salvage.sources()) {
       long highestRevision = 0;
@@ -78,17 +126,21 @@ public final class Rescue {
         fromBase.put(source, section);
       }
     }
-    base = Optional.of(new Base(name, reader.header(), reader.access()));
   }
 
-  /** Whether the result would certainly lack keys or writes, and no base stands in for them. */
-  public boolean hasLoss() {
-    return base.isEmpty() && salvage.sources().stream().anyMatch(Source::isLoss);
+  /** The keys, transactions and users that the result would lack, in sentences. */
+  public List<String> losses() {
+    return report.losses(base);
   }
 
-  /** What is damaged and what would be lost, in sentences. */
-  public List<String> describeLoss() {
-    return report.ofLoss();
+  /** The parts that neither the folders nor the base can supply, and that the user has not excluded. */
+  public List<String> lostParts() {
+    return parts.lost();
+  }
+
+  /** A sentence about each damaged folder or replica. */
+  public List<String> damage() {
+    return report.damage();
   }
 
   /** Reads the keys of one group after another. Returns how many keys the backup will have. */
@@ -127,9 +179,13 @@ public final class Rescue {
   public void write(OutputStream out, Instant now, String version, Runnable onKey) throws IOException {
     // A copy in progress may have keys that were written after its pass began.
     long ofKeys = sections().stream().mapToLong(Spool.Section::highestRevision).max().orElse(0);
-    long revision = Math.max(Math.max(salvage.revision(), ofKeys), base.map(earlier -> earlier.header.revision()).orElse(0L));
+    long revision = Math.max(Math.max(salvage.revision(), ofKeys), base.map(earlier -> earlier.header().revision()).orElse(0L));
     AccessList access = salvage.meta().map(Meta::access).or(() -> base.map(Base::access)).orElse(AccessList.EMPTY);
-    try (BackupWriter writer = new BackupWriter(out, new BackupHeader(now, version, revision), access)) {
+    // Access control may have been turned on since an open base.
+    Origin origin = new Origin(cluster, base.map(Base::isProtected).filter(isProtected -> isProtected));
+    BackupHeader header = parts.addTo(new BackupHeader(now, version, revision).withOrigin(origin));
+    try (BackupWriter writer = new BackupWriter(out, header, access)) {
+      writeParts(writer);
       for (Spool.Section section : sections()) {
         spool.read(section, key -> {
           writer.write(key);
@@ -137,6 +193,19 @@ public final class Rescue {
         });
       }
       writer.finish();
+    }
+  }
+
+  private void writeParts(BackupWriter writer) throws IOException {
+    if (base.isEmpty()) {
+      parts.write(Optional.empty(), writer);
+      return;
+    }
+    try (BackupReader reader = base.get().backup.read()) {
+      parts.write(Optional.of(reader), writer);
+      if (!reader.summary().sha256().equals(base.get().summary.sha256())) {
+        throw new BadFileException("it has changed since it was verified");
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.flotilla.backup.save;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.Origin;
 import io.flotilla.backup.calls.BackupChoice;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.order.PartSaver;
@@ -41,10 +42,11 @@ public final class NodeBackups {
    * What the node gives to its backups.
    *
    * @param version of the program, for the header
+   * @param origin may read the disk
    * @param blocking compresses the file
    */
   public record Platform(GroupClient groups, ClientTime time, InstantSource clock, Supplier<RandomGenerator> randoms,
-      String version, Executor blocking) {}
+      String version, Supplier<Origin> origin, Executor blocking) {}
 
   /** The parts of a backup that has not begun. {@code leftOut} are the other {@link BackupPart}s that have data. */
   public record Plan(BackupChoice choice, List<BackupPart> chosen, List<String> leftOut) {}
@@ -92,12 +94,19 @@ public final class NodeBackups {
   public CompletionStage<Saving> begin(UUID id, Plan plan) {
     List<PartSaver> names = List.of(new NameSaver(new AccessClient(node.groups)));
     List<PartSaver> keys = List.of(new KeySaver(new Backups(node.groups, node.time, node.randoms), id));
-    List<PartSaver> tree = has(TreeClient.GROUP) && !plan.choice.withoutTree() ? List.of(newTreeSaver()) : List.of();
-    List<PartSaver> etcd = has(EtcdGroup.ID) && !plan.choice.withoutEtcd() ? List.of(newEtcdSaver()) : List.of();
+    List<PartSaver> tree = has(TreeClient.GROUP) && !plan.choice.without().contains(Parts.TREE) ? List.of(newTreeSaver()) : List.of();
+    List<PartSaver> etcd = has(EtcdGroup.ID) && !plan.choice.without().contains(Parts.ETCD) ? List.of(newEtcdSaver()) : List.of();
     List<PartSaver> records = plan.chosen.stream().<PartSaver>map(part -> new RecordSaver(part, id)).toList();
-    List<String> lacks = lacksOf(plan);
     return Saving.begin(joined(List.of(etcd, names, keys, tree, records)), joined(List.of(names, tree, etcd, records, keys)),
-        () -> new BackupHeader(node.clock.instant(), node.version, 0).withLacks(lacks), node.blocking);
+        () -> headerOf(plan), node.blocking);
+  }
+
+  private BackupHeader headerOf(Plan plan) {
+    Origin origin = node.origin.get();
+    // Release 1.0.0 cannot read the field 'lacks'. It asks for no parts, and cannot read an origin either.
+    boolean mayNameLacks = plan.choice.parts().isPresent() || !origin.equals(Origin.UNKNOWN);
+    return new BackupHeader(node.clock.instant(), node.version, 0).withOrigin(origin)
+        .withLacks(mayNameLacks ? lacksOf(plan) : List.of());
   }
 
   private PartSaver newTreeSaver() {
@@ -108,16 +117,12 @@ public final class NodeBackups {
     return new EtcdSaver(new EtcdGroup(node.groups, ETCD_LIMIT), node.randoms.get().nextLong(), node.time::nanos);
   }
 
-  /** Empty unless the client knows parts, because release 1.0.0 cannot read the field. */
   private List<String> lacksOf(Plan plan) {
-    if (plan.choice.parts().isEmpty()) {
-      return List.of();
-    }
     List<String> lacks = new ArrayList<>(plan.leftOut);
-    if (has(TreeClient.GROUP) && plan.choice.withoutTree()) {
+    if (has(TreeClient.GROUP) && plan.choice.without().contains(Parts.TREE)) {
       lacks.add(Parts.TREE);
     }
-    if (has(EtcdGroup.ID) && plan.choice.withoutEtcd()) {
+    if (has(EtcdGroup.ID) && plan.choice.without().contains(Parts.ETCD)) {
       lacks.add(Parts.ETCD);
     }
     return List.copyOf(lacks);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.host.StoredNode;
+import io.flotilla.cluster.metering.QuotaTable;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.kv.salvage.Election;
@@ -63,6 +64,7 @@ class ClusterCheckTest {
         .apply(new RegistryCommand.RegisterNode("n1", "127.0.0.1", 1, Optional.empty(), "", "founder")).next()
         .apply(new RegistryCommand.RegisterNode("n4", "127.0.0.1", 4, Optional.empty(), "", "registered")).next();
     Replica winner = new Replica("n1", new GroupId(Registry.META, 0), PeerId.of("n1"), true, null);
-    return Optional.of(new Meta(new Election(winner, 2, false), registry, AccessList.EMPTY));
+    return Optional.of(new Meta(new Election(winner, 2, false), registry, AccessList.EMPTY,
+        new QuotaTable(0, new TreeMap<>()), false));
   }
 }

@@ -43,7 +43,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup create}. */
 @Command(name = "create", description = "Saves the data of all services, while the cluster runs. Needs admin.",
-    footer = {"", "Only a repository can hold file data. Backups there are incremental.", "",
+    footer = {"", "Only a repository can hold file data. So with a file store, a single file needs --without files.",
+      "Backups in a repository are incremental.", "",
       "Examples:",
       "  flotilla backup create /mnt/backups/shop/",
       "  flotilla backup create s3://backups/shop --s3-endpoint https://s3.example.com",

@@ -14,6 +14,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Spec;
 
 /** The option {@code --restore} of {@code up}: a new cluster that stays closed until it has a backup's data. */
 public final class FoundingRestore implements Closeable {
+  private static final String ACCESS = "flotilla.access";
+
   /** Holds the options that name the new cluster. */
   @Command
   private static final class Target {
@@ -33,7 +36,7 @@ public final class FoundingRestore implements Closeable {
   }
 
   @Option(names = "--restore", paramLabel = "PLACE",
-      description = "bootstrap the cluster from a backup in this repository or file, with the services that it needs. "
+      description = "bootstrap the cluster from a backup in this repository or file, with the services and the access control that it needs. "
           + "No client is served until the restore completes")
   private String place;
 
@@ -60,7 +63,7 @@ public final class FoundingRestore implements Closeable {
     }
     backup = Optional.of(options.open(place));
     try {
-      verified = Optional.of(VerifiedBackup.withFiles(backup.get(), options.chosen(), TerminalContext.of(spec)));
+      verified = Optional.of(options.verifyWhole(backup.get(), TerminalContext.of(spec)));
     } catch (BadFileException bad) {
       throw backup.get().refusal(bad);
     }
@@ -69,6 +72,19 @@ public final class FoundingRestore implements Closeable {
           + "flotilla.cluster.await-restore = on, and run 'backup restore'. Or add --without %s")
               .formatted(Parts.describe(part), part));
     });
+  }
+
+  /**
+   * Turns on access control if the backup's cluster had it, unless the user has turned it off.
+   *
+   * @param earlier the settings of an earlier {@code up}, whose restore is unfinished
+   */
+  public void keepProtection(Map<String, String> settings, Map<String, String> earlier) throws IOException {
+    if (backup.orElseThrow().isProtected() && settings.getOrDefault(ACCESS, earlier.getOrDefault(ACCESS, "auto")).equals("auto")) {
+      settings.put(ACCESS, "on");
+      TerminalContext.of(spec).say("The backup is of a cluster with access control or users, so access control is on. "
+          + "To serve its keys to everyone, add -D%s=off.".formatted(ACCESS));
+    }
   }
 
   public boolean needsTree() {

@@ -32,13 +32,11 @@ final class PartsApi implements PartCalls {
 
   private final Endpoints endpoints;
   private final Retries nodes;
-  private final PrintWriter err;
 
   /** A request is repeated for at most {@code limit}. */
   PartsApi(Endpoints endpoints, Duration limit, PrintWriter err) {
     this.endpoints = endpoints;
     this.nodes = new Retries(endpoints, limit, err);
-    this.err = err;
   }
 
   @Override
@@ -55,19 +53,23 @@ final class PartsApi implements PartCalls {
 
   @Override
   public InputStream download(String id, BackupChoice choice) throws IOException {
-    String query = "id=" + id + (choice.keysOnly() ? "&keys-only=true" : "") + (choice.withoutTree() ? "&without-tree=true" : "")
-        + (choice.withoutEtcd() ? "&without-etcd=true" : "") + choice.parts().map(parts -> "&parts=" + String.join(",", parts)).orElse("");
+    String query = "id=" + id + (choice.keysOnly() ? "&keys-only=true" : "")
+        + (choice.without().contains(Parts.TREE) ? "&without-tree=true" : "")
+        + (choice.without().contains(Parts.ETCD) ? "&without-etcd=true" : "")
+        + choice.parts().map(parts -> "&parts=" + String.join(",", parts)).orElse("");
     return endpoints.download(Endpoints.Request.get("/v1/backup?" + query), headers -> {
-      if (choice.parts().isEmpty()) { // With parts, the file's header says this.
-        sayWhatIsLeftOut(headers.getOrDefault("flotilla-left-out", ""));
+      if (choice.parts().isEmpty()) { // With parts, the command has chosen what is left out.
+        throwUnlessExcluded(headers.getOrDefault("flotilla-left-out", ""), choice);
       }
     });
   }
 
-  private void sayWhatIsLeftOut(String parts) {
-    Stream.of(Parts.FILES, Parts.REGISTERS).filter(parts::contains).forEach(part ->
-        err.println("The backup leaves out %s, because the cluster is below level 3.".formatted(Parts.describe(part))));
-    err.flush();
+  private static void throwUnlessExcluded(String leftOut, BackupChoice choice) {
+    List<String> lacks = Stream.of(Parts.FILES, Parts.REGISTERS).filter(leftOut::contains).toList();
+    if (!choice.without().containsAll(lacks)) {
+      throw new CommandFailedException(("below level 3, a backup cannot hold %s, so none was made. Run 'flotilla upgrade finish'. "
+          + "To save only the rest, add --without %s").formatted(Parts.describe(lacks), String.join(",", lacks)));
+    }
   }
 
   @Override

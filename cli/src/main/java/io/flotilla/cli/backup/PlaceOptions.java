@@ -4,8 +4,11 @@ import io.flotilla.backup.age.AgeKey;
 import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.repository.EncryptedStorage;
 import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
+import io.flotilla.backup.restore.OpenedBackup;
+import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.files.CaOption;
 import io.flotilla.cli.files.S3Storage;
 import io.flotilla.os.UserPaths;
@@ -77,6 +80,19 @@ public final class PlaceOptions {
     Repository repository = repositoryAt(place);
     repository.requireExisting();
     return repository;
+  }
+
+  /** A file, or the backup of a repository that has this id, or else its newest. */
+  OpenedBackup backupAt(String place, Optional<String> id) throws IOException {
+    if (id.isPresent() || isRepository(place)) {
+      return OpenedBackup.of(existingAt(place), id);
+    }
+    Path file = fileAt(place);
+    if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
+      throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
+    }
+    InputFile.open(file).close();
+    return new OpenedBackup(InputFile.nameOf(file), new LocalFile(file, false, encryption()), Optional.empty());
   }
 
   private CaOption trusted() {

@@ -13,6 +13,7 @@ import io.flotilla.backup.restore.ClusterRestore;
 import io.flotilla.backup.restore.OpenedBackup;
 import io.flotilla.backup.restore.SingleBucket;
 import io.flotilla.backup.restore.VerifiedBackup;
+import io.flotilla.cli.common.AllowOpenOption;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.common.TerminalContext;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla backup restore}. */
 @Command(name = "restore",
     description = "Restores a backup into a running, empty cluster of any size, or a part of it into any cluster. Needs admin.",
-    footer = {"", "If a restore is interrupted, the same command resumes it. 'up --restore' also starts the cluster.", "",
+    footer = {"", "If a restore is interrupted, the same command resumes it. 'up --restore' also starts the cluster.",
+      "Restored buckets have their lifecycle rules disabled.", "",
       "Examples:",
       "  flotilla backup restore /mnt/backups/shop",
       "  flotilla backup restore /mnt/backups/shop --table orders --as orders-monday",
@@ -54,6 +56,9 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Mixin
   private RestoreOptions options;
+
+  @Mixin
+  private AllowOpenOption allowOpen;
 
   @Parameters(paramLabel = "PLACE", description = "a repository, or the file of a backup")
   private String place;
@@ -80,7 +85,8 @@ final class RestoreCommand implements Callable<Integer> {
   private String bucket;
 
   @Option(names = "--as", paramLabel = "NAME",
-      description = "restore the prefix, table or bucket under this name. A bucket with a new name gets no public policy")
+      description = "restore the prefix, table or bucket under this name. A bucket with a new name gets no public policy, "
+          + "and a table no maxAge")
   private String as;
 
   @Option(names = "--overwrite", description = "with --prefix or --table: replace existing values")
@@ -138,9 +144,12 @@ final class RestoreCommand implements Callable<Integer> {
     if (backup.file().encryption().isOn()) {
       var _ = calls.parts().cluster(); // A wrong address or token must show before all packs are read.
     }
+    if (backup.isProtected()) {
+      allowOpen.throwIfOpen(nodes());
+    }
     ClusterRestore restore = new ClusterRestore(calls, onlyTree || onlyEtcd
         ? VerifiedBackup.of(backup, options.chosen(), context)
-        : VerifiedBackup.withFiles(backup, options.chosen(), context), context);
+        : options.verifyWhole(backup, context), context);
     if (onlyTree) {
       printOnly(Parts.TREE, Interruption.reaching(restore::runOnlyTree), Summaries::describeTree);
     } else if (onlyEtcd) {
@@ -157,8 +166,7 @@ final class RestoreCommand implements Callable<Integer> {
 
   private int restoreKeys(OpenedBackup backup) throws IOException, InterruptedException {
     KeyImport.Source source = new KeyImport.Source(backup.file().path(), backup.name(), backup.file().encryption());
-    KeyImport work = new KeyImport(new Retries(endpoints.open(), Retries.USUAL_LIMIT, err()), overwrites, json,
-        spec.commandLine());
+    KeyImport work = new KeyImport(nodes(), allowOpen, overwrites, json, spec.commandLine());
     backup.read().close(); // An import would also take files that are not backups.
     return table != null
         ? work.ofTable(source, table, as == null ? table : as)
@@ -183,6 +191,10 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void print(JsonNode forPrograms, String forPeople) {
     spec.commandLine().getOut().println(json ? forPrograms : forPeople);
+  }
+
+  private Retries nodes() throws IOException {
+    return new Retries(endpoints.open(), Retries.USUAL_LIMIT, err());
   }
 
   private boolean isGiven(String option) {

@@ -1,14 +1,10 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.contents.Parts;
-import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.backup.restore.OpenedBackup;
 import io.flotilla.backup.restore.VerifiedBackup;
-import io.flotilla.cli.common.InputFile;
-import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.CommandContext;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +21,7 @@ public final class RestoreOptions {
   @Mixin
   private PlaceOptions places;
 
-  @Option(names = "--backup", paramLabel = "ID", description = "this backup of the repository (default: the newest)")
+  @Option(names = "--backup", paramLabel = "ID", description = "this backup of the repository (default: the newest, unless it is partial)")
   private String id;
 
   @Option(names = "--tokens",
@@ -40,15 +36,15 @@ public final class RestoreOptions {
   boolean acceptsLoss;
 
   OpenedBackup open(String place) throws IOException {
-    if (id != null || places.isRepository(place)) {
-      return OpenedBackup.of(places.existingAt(place), Optional.ofNullable(id));
+    return places.backupAt(place, Optional.ofNullable(id));
+  }
+
+  /** For the restore of a whole cluster. */
+  VerifiedBackup verifyWhole(OpenedBackup backup, CommandContext context) throws IOException {
+    if (id == null) {
+      backup.throwIfPartial(without);
     }
-    Path file = places.fileAt(place);
-    if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
-      throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
-    }
-    InputFile.open(file).close();
-    return new OpenedBackup(InputFile.nameOf(file), new LocalFile(file, false, places.encryption()), Optional.empty());
+    return VerifiedBackup.withFiles(backup, chosen(), context);
   }
 
   VerifiedBackup.Options chosen() {

@@ -280,7 +280,7 @@ public final class UpCommand implements Callable<Integer> {
     return rebuilds ? Optional.of(PlanRebuild.of(folder, firstPort, groups, settings)) : ClusterPlan.read(folder);
   }
 
-  private void closeForRestore(Path folder, Optional<ClusterPlan> before) {
+  private void closeForRestore(Path folder, Optional<ClusterPlan> before) throws IOException {
     if (before.isPresent() && !ClosedStart.isSet(before.get())) {
       throw new CommandFailedException(("%s already has a cluster, and --restore bootstraps a new one. Specify another folder with --data, "
           + "or restore a part with 'backup restore'.").formatted(folder));
@@ -288,6 +288,7 @@ public final class UpCommand implements Callable<Integer> {
     if (before.isEmpty()) {
       settings.put(NodeSettings.AWAIT_RESTORE, "on");
     }
+    restore.keepProtection(settings, before.map(ClusterPlan::settings).orElse(Map.of()));
     if (restore.needsFiles()) {
       files.turnOn();
     }

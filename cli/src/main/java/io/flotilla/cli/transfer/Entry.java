@@ -5,13 +5,20 @@ import io.flotilla.backup.Fields;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.row.TableKeys;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A key to import.
  *
  * @param place where the input has it, such as "line 7"
+ * @param ttl empty if the key is permanent
  */
-record Entry(String place, Key key, byte[] value) {
+record Entry(String place, Key key, byte[] value, Optional<Duration> ttl) {
+  Entry(String place, Key key, byte[] value) {
+    this(place, key, value, Optional.empty());
+  }
+
   long sizeBytes() {
     return (long) key.utf8().length + value.length;
   }

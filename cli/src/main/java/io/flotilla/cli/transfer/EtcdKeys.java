@@ -52,8 +52,9 @@ final class EtcdKeys {
     byte[] key = entry.base64("key");
     byte[] value = entry.has("value") ? entry.base64("value") : new byte[0];
     hasValues |= entry.has("value");
-    if (selection.takes(key, JsonDocument.isSet(json, "lease"))) {
-      selection.add(new Entry(place, entry.keyOf("key", key), value));
+    boolean hasLease = JsonDocument.isSet(json, "lease");
+    if (selection.takes(key, hasLease)) {
+      selection.add(new Entry(place, entry.keyOf("key", key), value), hasLease);
     }
   }
 }

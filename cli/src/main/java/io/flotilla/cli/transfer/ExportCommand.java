@@ -68,7 +68,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
     print(keys == 0 ? "" : EXPORT_END);
     err.println("Exported %s.".formatted(Quantities.count(keys, "key"))
-        + (leased == 0 ? "" : " An import will skip %s with a lease.".formatted(Quantities.count(leased, "key"))));
+        + (leased == 0 ? "" : " An import needs --skip-leased, for %s with a lease.".formatted(Quantities.count(leased, "key"))));
     return 0;
   }
 

@@ -8,9 +8,11 @@ import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.backup.Fields;
 import io.flotilla.backup.Lines;
+import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.SavedKey;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Reads any input of an import. Bad input is a {@link BadFileException}. */
@@ -65,12 +67,20 @@ final class Formats {
   }
 
   private static void readBackup(BackupReader backup, Selection selection) throws IOException {
+    if (backup.isProtected()) {
+      selection.markAsProtected();
+    }
     for (Optional<SavedKey> next = backup.next(); next.isPresent(); next = backup.next()) {
       SavedKey saved = next.get();
       if (selection.takes(saved.key().utf8(), saved.lease().isPresent())) {
-        selection.add(new Entry("line " + backup.lineNumber(), saved.key(), saved.value()));
+        selection.add(new Entry("line " + backup.lineNumber(), saved.key(), saved.value(), saved.lease().map(Formats::ttlOf)));
       }
     }
+  }
+
+  /** As in the restore of a whole cluster, the time since the backup does not count. */
+  private static Duration ttlOf(SavedKey.Lease lease) {
+    return lease.left().compareTo(KvLimits.MIN_TTL) < 0 ? KvLimits.MIN_TTL : lease.left();
   }
 
   /** Only counts the marks, so that exports may be joined and their lines may be sorted. */
@@ -83,7 +93,7 @@ final class Formats {
       openExports += (line.has("first") ? 1 : 0) - (line.has("last") ? 1 : 0);
       Entry entry = new Entry("line " + lines.number(), line.key("key"), line.base64("value"));
       if (selection.takes(entry.key().utf8(), line.has("lease"))) {
-        selection.add(entry);
+        selection.add(entry, line.has("lease"));
       }
     }
     if (openExports != 0) {
@@ -103,9 +113,10 @@ final class Formats {
     byte[] key = entry.text("key").getBytes(UTF_8);
     byte[] value = json.path("value").isNull() ? new byte[0] : entry.base64("value");
     if (selection.takes(key, false)) {
-      selection.add(new Entry(place, entry.keyOf("key", key), value));
+      Entry taken = new Entry(place, entry.keyOf("key", key), value);
+      selection.add(taken);
       if (JsonDocument.isSet(json, "flags")) {
-        selection.countDroppedFlags();
+        selection.dropFlagsOf(taken);
       }
     }
   }

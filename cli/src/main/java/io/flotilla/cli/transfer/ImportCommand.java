@@ -1,6 +1,7 @@
 package io.flotilla.cli.transfer;
 
 import io.flotilla.backup.age.Encryption;
+import io.flotilla.cli.common.AllowOpenOption;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.Retries;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
       "  flotilla kv import shop.gz --prefix config/ --to-prefix old-config/",
       "  etcdctl get '' --prefix -w json | flotilla kv import --from etcd -",
       "  consul kv export | flotilla kv import --from consul -",
-      "", "Keys with a lease are skipped. An import is not atomic, but can be rerun."})
+      "", "Keys of a backup keep their remaining time to live. An import is not atomic, but can be rerun."})
 public final class ImportCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
@@ -46,14 +47,23 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--overwrite", description = "replace the values of existing keys")
   private boolean overwrites;
 
+  @Option(names = "--skip-leased", description = "skip the keys with a lease. Only a backup has their remaining time")
+  private boolean skipsLeased;
+
+  @Option(names = "--drop-flags", description = "import keys of Consul without their flags")
+  private boolean dropsFlags;
+
+  @Mixin
+  private AllowOpenOption allowOpen;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, spec.commandLine().getErr());
-    return new KeyImport(nodes, overwrites, json, spec.commandLine())
+    return new KeyImport(nodes, allowOpen, overwrites, json, spec.commandLine())
         .run(new KeyImport.Source(file, InputFile.nameOf(file), Encryption.NONE), origin,
-            new KeyImport.Choice(prefix, Optional.ofNullable(toPrefix), false));
+            new KeyImport.Choice(prefix, Optional.ofNullable(toPrefix), false, new Selection.Losses(skipsLeased, dropsFlags)));
   }
 }

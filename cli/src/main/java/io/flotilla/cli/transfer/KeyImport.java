@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.backup.age.Encryption;
+import io.flotilla.cli.common.AllowOpenOption;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
+import io.flotilla.kv.row.Family;
 import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.row.TableKeys;
 import io.flotilla.kv.row.TableNames;
@@ -28,24 +30,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /** Writes keys of a file into a cluster that may be in use, and reports the result. Each method returns the exit status. */
-public record KeyImport(Retries nodes, boolean overwrites, boolean json, CommandLine command) {
+public record KeyImport(Retries nodes, AllowOpenOption allowOpen, boolean overwrites, boolean json, CommandLine command) {
   /** {@code name} is for messages. */
   public record Source(Path file, String name, Encryption encryption) {}
 
   /** With {@code isTable}, the key that equals the prefix is a table's definition. */
-  record Choice(String prefix, Optional<String> toPrefix, boolean isTable) {}
+  record Choice(String prefix, Optional<String> toPrefix, boolean isTable, Selection.Losses accepted) {}
 
   public int ofPrefix(Source source, String prefix, Optional<String> toPrefix) throws IOException, InterruptedException {
-    return run(source, Formats.Origin.FLOTILLA, new Choice(prefix, toPrefix, false));
+    return run(source, Formats.Origin.FLOTILLA, new Choice(prefix, toPrefix, false, Selection.Losses.NONE));
   }
 
   public int ofTable(Source source, String table, String target) throws IOException, InterruptedException {
-    return run(source, Formats.Origin.FLOTILLA, new Choice(prefixOf(table), Optional.of(prefixOf(target)), true));
+    return run(source, Formats.Origin.FLOTILLA,
+        new Choice(prefixOf(table), Optional.of(prefixOf(target)), true, Selection.Losses.NONE));
   }
 
   private String prefixOf(String table) {
@@ -63,6 +68,9 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
       Import work;
       try {
         selection = read(source, origin, choice, spool, rows);
+        if (selection.isProtected()) {
+          allowOpen.throwIfOpen(nodes);
+        }
         work = new Import(spool, new RemoteStore(nodes), overwrites,
             choice.isTable ? OptionalLong.of(rows.rows()) : OptionalLong.empty(), err());
         work.check();
@@ -87,7 +95,7 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
   private Selection read(Source source, Formats.Origin origin, Choice choice, Spool spool, RowCount rows) throws IOException {
     Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
     List<Entry> definition = new ArrayList<>();
-    Selection selection = new Selection(choice.prefix, found -> {
+    Selection selection = new Selection(choice.prefix, choice.accepted, found -> {
       Entry entry = choice.toPrefix.isPresent() ? moved(found, choice.prefix, choice.toPrefix.get()) : found;
       duplicates.note(entry.key());
       if (choice.isTable && found.key().toString().equals(choice.prefix)) {
@@ -101,8 +109,9 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
       Formats.read(source.encryption.reading(progress.counting(InputFile.open(source.file))), origin, selection);
     }
     if (choice.isTable) {
-      spool.add(definition.stream().filter(KeyImport::isActiveTable).findFirst().orElseThrow(() -> new BadFileException(
-          "it has no table " + tableOf(choice.prefix))));
+      Entry active = definition.stream().filter(KeyImport::isActiveTable).findFirst()
+          .orElseThrow(() -> new BadFileException("it has no table " + tableOf(choice.prefix)));
+      spool.add(choice.toPrefix.equals(Optional.of(choice.prefix)) ? active : withoutMaxAge(active));
     }
     if (spool.count() == 0 && !choice.prefix.isEmpty()) {
       throw new BadFileException(whyNone(selection, choice.prefix));
@@ -119,18 +128,31 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
     return StoredTable.decode(definition.value()).filter(StoredTable.ActiveTable.class::isInstance).isPresent();
   }
 
+  /** A copy is for rescuing old cells. The rule would hide and delete those that have become too old since the backup. */
+  private Entry withoutMaxAge(Entry definition) {
+    StoredTable.ActiveTable table = (StoredTable.ActiveTable) StoredTable.decode(definition.value()).orElseThrow();
+    SortedMap<String, Family> families = new TreeMap<>(table.families());
+    families.replaceAll((_, family) -> Family.keeping(family.versions()));
+    if (!families.equals(table.families())) {
+      err().println("The table %s has no maxAge, so that it keeps all restored cells. 'flotilla tables create' can set one."
+          .formatted(tableOf(definition.key().toString())));
+    }
+    return new Entry(definition.place(), definition.key(),
+        StoredTable.CODEC.encode(new StoredTable.ActiveTable(families, table.sweptMillis())));
+  }
+
   private static Entry moved(Entry entry, String prefix, String toPrefix) throws BadFileException {
     byte[] key = (toPrefix + entry.key().toString().substring(prefix.length())).getBytes(StandardCharsets.UTF_8);
     if (key.length < KvLimits.MIN_KEY_BYTES || key.length > KvLimits.MAX_KEY_BYTES) {
       throw entry.refused("with --to-prefix, the key has %s bytes: must have %s to %s"
           .formatted(key.length, KvLimits.MIN_KEY_BYTES, KvLimits.MAX_KEY_BYTES));
     }
-    return new Entry(entry.place(), new Key(key), entry.value());
+    return new Entry(entry.place(), new Key(key), entry.value(), entry.ttl());
   }
 
   private static String whyNone(Selection selection, String prefix) {
     if (selection.leased() > 0) {
-      return "all selected keys have a lease, and an import skips those";
+      return "all selected keys have a lease, and --skip-leased skips those";
     }
     return selection.outside() == 0 ? "the input has no keys" : "the input has %s, but none with the prefix %s"
         .formatted(Quantities.count(selection.outside(), "key"), Fields.quoted(prefix));

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -99,8 +100,7 @@ final class RemoteStore {
    */
   boolean put(List<Entry> entries, boolean onlyIfAbsent, Consumer<List<Entry>> onWritten) throws IOException {
     Answer answer = write(entries.size() == 1
-        ? new Request("PUT", pathOf(entries.getFirst()) + (onlyIfAbsent ? "?version=0" : ""), Map.of(),
-            entries.getFirst().value())
+        ? putOf(entries.getFirst(), onlyIfAbsent)
         : batchOf(entries, (put, entry) -> describePut(put, entry, onlyIfAbsent)));
     if (isTooMuch(answer) && entries.size() > 1) {
       List<List<Entry>> halves = halvesOf(entries);
@@ -119,8 +119,18 @@ final class RemoteStore {
     return nodes.send(request.withSession(session, sequence++));
   }
 
+  private static Request putOf(Entry entry, boolean onlyIfAbsent) {
+    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    if (onlyIfAbsent) {
+      query.add("version=0");
+    }
+    entry.ttl().ifPresent(ttl -> query.add("ttl=" + ttl.toMillis() + "ms"));
+    return new Request("PUT", pathOf(entry) + query, Map.of(), entry.value());
+  }
+
   private static void describePut(ObjectNode put, Entry entry, boolean onlyIfAbsent) {
     put.put("op", "put").put("value", entry.value());
+    entry.ttl().ifPresent(ttl -> put.put("ttl", ttl.toMillis() + "ms"));
     if (onlyIfAbsent) {
       put.put("version", 0);
     }

@@ -14,6 +14,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The checked keys of an import, in a temporary file that can be read many times. A pipe could be read only once, and a
@@ -38,7 +40,8 @@ final class Spool implements Closeable {
 
     Entry next() throws IOException {
       left--;
-      return new Entry(in.readUTF(), new Key(in.readNBytes(in.readInt())), in.readNBytes(in.readInt()));
+      return new Entry(in.readUTF(), new Key(in.readNBytes(in.readInt())), in.readNBytes(in.readInt()),
+          in.readBoolean() ? Optional.of(Duration.ofMillis(in.readLong())) : Optional.empty());
     }
   }
 
@@ -63,6 +66,10 @@ final class Spool implements Closeable {
       out.writeUTF(entry.place());
       write(entry.key().utf8());
       write(entry.value());
+      out.writeBoolean(entry.ttl().isPresent());
+      if (entry.ttl().isPresent()) {
+        out.writeLong(entry.ttl().get().toMillis());
+      }
       count++;
     } catch (IOException e) {
       throw failure(e);

@@ -4,6 +4,7 @@ import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.backup.Fields;
@@ -91,6 +92,12 @@ public final class TableImport {
       description = "of a CSV file, such as windows-1252 (default: UTF-8 or UTF-16)")
   private Charset encoding;
 
+  @Option(names = "--skip-empty-rows", description = "skip the rows without any value, which a table cannot have")
+  private boolean skipsEmptyRows;
+
+  @Option(names = "--overwrite", description = "with --number-rows: write to rows whose numbers an earlier import has used")
+  private boolean overwrites;
+
   private long cells;
   private long emptyRows;
   private String firstEmptyRow = "";
@@ -103,9 +110,15 @@ public final class TableImport {
     if (numbersRows && key != null) {
       throw new ParameterException(spec.commandLine(), "--number-rows and --row-column both name the rows; choose one");
     }
+    if (overwrites && !numbersRows) {
+      throw new ParameterException(spec.commandLine(), "--overwrite needs --number-rows; named rows are always written");
+    }
     Endpoints.keepConnections(RowWriter.AT_ONCE);
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err());
     TableColumns columns = columnsOf(table, nodes);
+    if (numbersRows && !overwrites) {
+      throwIfNumbersAreUsed(table, nodes);
+    }
     try (Spool spool = new Spool(TemporaryFolder.usual())) {
       try {
         read(columns, spool);
@@ -131,10 +144,24 @@ public final class TableImport {
     return new TableColumns(families, Optional.ofNullable(family));
   }
 
+  /** Each file starts at the same number, so its rows would replace unrelated ones. */
+  private void throwIfNumbersAreUsed(String table, Retries nodes) throws IOException {
+    String scan = "/v1/tables/%s/rows?limit=1&prefix=%s".formatted(Endpoints.encode(table), Endpoints.encode(rowPrefix + "0"));
+    JsonNode rows = Endpoints.ok(nodes.send(Endpoints.Request.get(scan))).path("rows");
+    if (!rows.isEmpty()) {
+      throw new CommandFailedException(("the table already has the row %s, so nothing was imported. Give this file its own "
+          + "--row-prefix. To write to the numbered rows again, add --overwrite").formatted(Fields.quoted(rows.get(0).path("row").asText())));
+    }
+  }
+
   private void read(TableColumns columns, Spool spool) throws IOException {
     Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
     TableRow.Sink sink = row -> {
-      if (row.sets().isEmpty()) { // A table has no empty rows.
+      if (row.sets().isEmpty()) {
+        if (!skipsEmptyRows) {
+          throw new BadFileException(row.place(), "the row %s has no value, so a table cannot have it; to skip such rows, add --skip-empty-rows"
+              .formatted(Fields.quoted(row.row())));
+        }
         firstEmptyRow = emptyRows++ == 0 ? Fields.quoted(row.row()) + " in " + row.place() : firstEmptyRow;
         return;
       }
@@ -206,8 +233,8 @@ public final class TableImport {
           ? "Interrupted."
           : InputFile.nameOf(file) + ": " + failure.getMessage());
       err().println(String.format(Locale.ROOT,
-          "The import has stopped after at least %,d of %s. A rerun writes all of them again.",
-          writer.rows(), Quantities.count(spool.count(), "row")));
+          "The import has stopped after at least %,d of %s. A rerun%s writes all of them again.",
+          writer.rows(), Quantities.count(spool.count(), "row"), numbersRows ? " with --overwrite" : ""));
       return 1;
     }
   }

@@ -12,15 +12,23 @@ import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.testing.FakeFileNode;
 import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.cli.CapturedCommandLine;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.access.Permissions;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.Lifecycle;
+import io.flotilla.files.rules.LifecycleRule;
 import io.flotilla.files.rules.PublicAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a restore from a repository makes public, and what it advises when it refuses. The target takes all it gets. */
@@ -115,6 +124,53 @@ class RepositoryRestoreTest {
         .contains("is unfinished", "Continue it with --backup " + begun.id(), "delete their data folders"));
     assertThat(changes).isEmpty();
     assertThat(restore("--backup", begun.id())).as(cli.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--bucket=b", "--tokens"})
+  void aRestoredBucketHasItsLifecycleRulesDisabled(String option) throws Exception {
+    source.settings = List.of(lifecycle(true));
+    backUp();
+
+    assertThat(restore(option)).as(cli.err()).isZero();
+
+    assertThat(buckets).map(SavedRecord.SavedBucket::settings).containsOnly(List.of(lifecycle(false)));
+    assertThat(cli.err()).contains("s3://b has its lifecycle rules disabled", "'old'", "put-bucket-lifecycle-configuration");
+  }
+
+  private static Lifecycle lifecycle(boolean isEnabled) {
+    return new Lifecycle(List.of(new LifecycleRule("old", isEnabled, LifecycleRule.Selection.of(""), true,
+        Optional.of(new LifecycleRule.AfterDays(1)), Optional.empty(), Optional.empty())), Duration.ofDays(1), 10);
+  }
+
+  @Test
+  void aNewestBackupThatIsPartialMustBeNamed() throws Exception {
+    String complete = backUp().id();
+    source.without = List.of(Parts.FILES);
+    String partial = backUp().id();
+
+    assertThat(restore()).isEqualTo(1);
+    assertThat(cli.run("up", "--restore", folder.toString(), "--data", "/dev/null/cluster")).isEqualTo(1);
+
+    assertThat(cli.err().lines()).hasSize(2).allSatisfy(line -> assertThat(line)
+        .contains(partial + ", lacks the files", "--backup " + complete));
+    assertThat(changes).isEmpty();
+    assertThat(restore("--backup", partial)).as(cli.err()).isZero();
+    assertThat(restore("--without", "files")).as(cli.err()).isZero();
+  }
+
+  /** The backup is older than the field that says so. */
+  @ParameterizedTest
+  @CsvSource({"orders/, --json, 1", "orders/, --allow-open, 0", "orders/, --bucket=b, 0", "s3://, --json, 0"})
+  void aBackupWithUsersOfKeysCountsAsProtected(String prefix, String option, int status) throws Exception {
+    Permissions writer = new Permissions(List.of(), List.of(prefix), false, false, false);
+    source.users = new AccessList(0, new TreeMap<>(Map.of("shop", writer)), new TreeMap<>());
+    backUp();
+
+    assertThat(restore(option)).as(cli.err()).isEqualTo(status);
+
+    assertThat(changes.isEmpty()).isEqualTo(status == 1);
+    assertThat(cli.err().contains("--allow-open")).isEqualTo(status == 1);
   }
 
   private String answerTo(HttpExchange exchange) throws IOException {

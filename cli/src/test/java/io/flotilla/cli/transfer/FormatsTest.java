@@ -56,6 +56,7 @@ class FormatsTest {
           \t{"key": "größe😀", "flags": 18446744073709551615, "value": "eDx5"}
           ]
           """);
+  private static final Selection.Losses LOSSES = new Selection.Losses(true, true);
   private static final List<String> KEYS = List.of("a=1", "folder/=", "größe😀=x<y");
 
   @ParameterizedTest
@@ -83,7 +84,7 @@ class FormatsTest {
   @CsvSource({"FLOTILLA, '', 0, 1, 0", "FLOTILLA, g, 3, 0, 0", "ETCD, '', 0, 1, 0", "CONSUL, '', 0, 0, 1",
       "CONSUL, a, 2, 0, 0"})
   void whatIsLeftOutIsCounted(Origin origin, String prefix, long outside, long leased, long flagged) throws IOException {
-    Selection selection = new Selection(prefix, entry -> assertThat(entry.key().toString()).startsWith(prefix));
+    Selection selection = new Selection(prefix, LOSSES, entry -> assertThat(entry.key().toString()).startsWith(prefix));
 
     Formats.read(new ByteArrayInputStream(CLEAN.get(origin).getBytes(UTF_8)), origin, selection);
 
@@ -92,7 +93,7 @@ class FormatsTest {
   }
 
   @Test
-  void aBackupIsReadWithoutItsLeasedKeysAndMustBeWhole() throws IOException {
+  void aBackupCanBeReadWithoutItsLeasedKeysAndMustBeWhole() throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (BackupWriter writer = new BackupWriter(file, new BackupHeader(Instant.EPOCH, "1.0.0", 1), AccessList.EMPTY)) {
       writer.write(new SavedKey(Key.of("a"), new byte[] {'1'}, 1, 1, 1, Optional.empty()));
@@ -198,7 +199,7 @@ class FormatsTest {
   private static List<String> keysOf(byte[] file, Origin origin) throws IOException {
     List<String> keys = new ArrayList<>();
     Formats.read(new ByteArrayInputStream(file), origin,
-        new Selection("", entry -> keys.add(entry.key() + "=" + new String(entry.value(), UTF_8))));
+        new Selection("", LOSSES, entry -> keys.add(entry.key() + "=" + new String(entry.value(), UTF_8))));
     return keys;
   }
 

@@ -43,11 +43,14 @@ public record QuotaPart(QuotaClient client) implements BackupPart {
   @Override
   public CompletionStage<Pages> save(UUID id) {
     return table().thenApply(table -> {
-      List<byte[]> records = table.byPrefix().entrySet().stream()
-          .map(quota -> SavedQuota.CODEC.encode(new SavedQuota(quota.getKey(), quota.getValue()))).toList();
-      Iterator<List<byte[]>> pages = List.of(records, List.<byte[]>of()).iterator();
+      Iterator<List<byte[]>> pages = List.of(recordsOf(table), List.<byte[]>of()).iterator();
       return () -> completedFuture(pages.next());
     });
+  }
+
+  public static List<byte[]> recordsOf(QuotaTable table) {
+    return table.byPrefix().entrySet().stream()
+        .map(quota -> SavedQuota.CODEC.encode(new SavedQuota(quota.getKey(), quota.getValue()))).toList();
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** All quotas, by the text of their scope. The number rises with each change. */
 @Since(Meters.LEVEL)
 public record QuotaTable(long number, SortedMap<String, QuotaLimits> byPrefix) {
-  static final RecordCodec<QuotaTable> CODEC = RecordCodec.of(QuotaTable.class);
+  public static final RecordCodec<QuotaTable> CODEC = RecordCodec.of(QuotaTable.class);
   static final QuotaTable EMPTY = new QuotaTable(0, new TreeMap<>());
 
   public QuotaTable {

@@ -20,14 +20,14 @@ public record RegisterEpoch(long number, List<AcceptorId> acceptors, List<List<A
   /** That of a cluster whose registers were never used. */
   public static final RegisterEpoch NONE = new RegisterEpoch(0, List.of(), List.of());
 
-  static final RecordCodec<RegisterEpoch> CODEC = RecordCodec.of(RegisterEpoch.class);
+  public static final RecordCodec<RegisterEpoch> CODEC = RecordCodec.of(RegisterEpoch.class);
 
   public RegisterEpoch {
     acceptors = List.copyOf(acceptors);
     outgoing = outgoing.stream().map(List::copyOf).toList();
   }
 
-  boolean exists() {
+  public boolean exists() {
     return number > 0;
   }
 

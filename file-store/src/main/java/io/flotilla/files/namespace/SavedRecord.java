@@ -3,9 +3,12 @@ package io.flotilla.files.namespace;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.Lifecycle;
+import io.flotilla.files.rules.LifecycleRule;
 import io.flotilla.files.rules.PublicAccess;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a backup has of the namespace: first all pieces in the order of their places, and then each bucket with its
@@ -30,6 +33,17 @@ public sealed interface SavedRecord {
     public SavedBucket named(String other) {
       return new SavedBucket(other, formerName, createdMillis,
           other.equals(formerName) ? settings : settings.stream().filter(setting -> !(setting instanceof PublicAccess)).toList());
+    }
+
+    public SavedBucket withRulesDisabled() {
+      return new SavedBucket(name, formerName, createdMillis,
+          settings.stream().map(setting -> setting instanceof Lifecycle rules ? rules.disabled() : setting).toList());
+    }
+
+    /** The ids of its enabled lifecycle rules. */
+    public List<String> enabledRules() {
+      return settings.stream().flatMap(setting -> setting instanceof Lifecycle all ? all.rules().stream() : Stream.empty())
+          .filter(LifecycleRule::isEnabled).map(LifecycleRule::id).toList();
     }
 
     public boolean isPublic() {

@@ -75,6 +75,10 @@ public record Lifecycle(List<LifecycleRule> rules, Duration day, int namesPerSte
         .anyMatch(days -> endOf(days, createdMillis) <= dateMillis);
   }
 
+  public Lifecycle disabled() {
+    return new Lifecycle(rules.stream().map(LifecycleRule::disabled).toList(), day, namesPerStep);
+  }
+
   /** No rule selects a key that has none of these. */
   public List<String> prefixes() {
     return rules.stream().filter(LifecycleRule::isEnabled).map(rule -> rule.selection().prefix()).toList();

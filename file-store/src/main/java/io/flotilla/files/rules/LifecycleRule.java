@@ -15,6 +15,10 @@ import java.util.SortedMap;
 @Since(3)
 public record LifecycleRule(String id, boolean isEnabled, Selection selection, boolean hasFilter,
     Optional<Expiration> expiration, Optional<OldVersions> oldVersions, Optional<Integer> uploadDays) {
+  LifecycleRule disabled() {
+    return new LifecycleRule(id, false, selection, hasFilter, expiration, oldVersions, uploadDays);
+  }
+
   /** The versions that have all of these properties. The sizes exclude their bound. */
   @Since(3)
   public record Selection(String prefix, SortedMap<String, String> tags, Optional<Long> aboveBytes,

@@ -3,6 +3,7 @@ package io.flotilla.http.backup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.backup.calls.BackupChoice;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.order.Saving;
 import io.flotilla.backup.save.NodeBackups;
 import io.flotilla.http.BackupIds;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code GET /v1/backup}: the data of all services, as a file. */
@@ -50,7 +52,9 @@ public final class BackupRoutes {
 
   private CompletionStage<Response> backup(Call call) {
     QueryParameters query = call.query("id", "keys-only", "without-tree", "without-etcd", "parts");
-    BackupChoice choice = new BackupChoice(isTrue(query, "keys-only"), isTrue(query, "without-tree"), isTrue(query, "without-etcd"),
+    Set<String> without =
+        Stream.of(Parts.TREE, Parts.ETCD).filter(part -> isTrue(query, "without-" + part)).collect(Collectors.toSet());
+    BackupChoice choice = new BackupChoice(isTrue(query, "keys-only"), without,
         query.string("parts").map(names -> Stream.of(names.split(",")).filter(name -> !name.isEmpty()).toList()));
     UUID id = query.string("id").map(BackupIds::of).orElseGet(UUID::randomUUID);
     // The body of a HEAD would never be read, so its backup would block others for a minute.

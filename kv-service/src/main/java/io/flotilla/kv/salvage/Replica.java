@@ -39,11 +39,12 @@ public record Replica(String place, GroupId group, PeerId peer, boolean isIntact
    * replica would commit them as a leader.
    *
    * @param commands also gets each command after the snapshot
+   * @return the end of the log
    * @throws IOException the replica is damaged, or a newer version has written it
    */
-  void replay(StateMachine machine, Consumer<byte[]> commands) throws IOException {
+  EntryLog replay(StateMachine machine, Consumer<byte[]> commands) throws IOException {
     StateMachine leveled = new LeveledStateMachine(machine, GroupKinds.firstLevelOf(group.name()));
-    EntryLog _ = read(content -> restore(leveled, content), entry -> {
+    return read(content -> restore(leveled, content), entry -> {
       if (entry instanceof LogEntry.Command command) {
         commands.accept(command.payload());
         apply(leveled, command);

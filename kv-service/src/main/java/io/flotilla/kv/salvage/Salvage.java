@@ -3,16 +3,18 @@ package io.flotilla.kv.salvage;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.store.ReplayedStore;
+import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 public final class Salvage {
   private final List<String> damage = new ArrayList<>();
   private final SortedSet<String> otherGroups = new TreeSet<>();
+  private final NavigableMap<GroupId, List<Replica>> byGroup;
   private final Optional<Meta> meta;
   private final Remains remains;
   private final List<Source> sources;
@@ -34,7 +37,7 @@ public final class Salvage {
    * @param progress gets the name of each group before it is read
    */
   public Salvage(List<Replica> replicas, Consumer<String> progress) {
-    Map<GroupId, List<Replica>> byGroup = new TreeMap<>(replicas.stream().collect(Collectors.groupingBy(Replica::group)));
+    byGroup = new TreeMap<>(replicas.stream().collect(Collectors.groupingBy(Replica::group)));
     progress.accept(Registry.META);
     meta = Election.replayBest(byGroup.getOrDefault(new GroupId(Registry.META, 0), List.of()), Meta::replay, damage::add)
         .filter(found -> !found.registry().groups().isEmpty());
@@ -87,9 +90,16 @@ public final class Salvage {
     return remains.lostGroups();
   }
 
-  /** The groups of other kinds, which are left out. */
+  /** The groups of other kinds, even if no replica is left. */
   public List<String> otherGroups() {
     return List.copyOf(otherGroups);
+  }
+
+  /** Reads the best replica of one of the {@link #otherGroups}. Empty if none can be read. */
+  public <T> Optional<T> readOther(String name, Supplier<StateMachine> machines, ReplayedGroup.Reader<T> reader) {
+    return byGroup.descendingKeySet().stream().filter(group -> group.name().equals(name)).findFirst().flatMap(group ->
+        Election.replayBest(withoutQuarantined(byGroup.get(group)),
+            election -> ReplayedGroup.read(election, machines.get(), reader), damage::add));
   }
 
   /** Whether the cluster has removed this group, although a replica is left. */

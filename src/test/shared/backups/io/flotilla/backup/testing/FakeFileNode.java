@@ -50,6 +50,7 @@ public final class FakeFileNode implements PartCalls {
   public volatile List<String> parts = List.of(Parts.FILES);
   public volatile List<String> without = List.of();
   public volatile List<BucketSetting> settings = List.of();
+  public volatile AccessList users = AccessList.EMPTY;
 
   private final AtomicLong chunks = new AtomicLong();
 
@@ -74,7 +75,7 @@ public final class FakeFileNode implements PartCalls {
     BackupHeader header = new BackupHeader(Instant.EPOCH.plus(Duration.ofDays(days.incrementAndGet())), "1.1.0", 1,
         OptionalLong.empty(), saved.contains(Parts.ETCD) ? OptionalLong.of(1) : OptionalLong.empty(),
         saved.stream().filter(part -> !part.equals(Parts.ETCD)).toList(), without);
-    try (BackupWriter writer = new BackupWriter(file, header, AccessList.EMPTY)) {
+    try (BackupWriter writer = new BackupWriter(file, header, users)) {
       for (SavedRecord record : saved.contains(Parts.FILES) ? records : List.<SavedRecord>of()) {
         writer.write(new PartRecord("files", SavedRecord.CODEC.encode(record)));
       }

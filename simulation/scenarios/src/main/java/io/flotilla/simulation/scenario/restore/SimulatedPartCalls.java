@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.Origin;
 import io.flotilla.backup.calls.BackupChoice;
 import io.flotilla.backup.calls.PartCalls;
 import io.flotilla.backup.order.Saving;
@@ -88,7 +89,8 @@ record SimulatedPartCalls(FullCluster home, SimulatedCommand command) implements
     return new Connection(node, home.await(home.send(node, started -> {
       NodeContext context = started.context();
       NodeBackups backups = new NodeBackups(
-          new NodeBackups.Platform(context.groups(), context.time(), home::now, context::newRandom, "simulated", Runnable::run),
+          new NodeBackups.Platform(context.groups(), context.time(), home::now, context::newRandom, "simulated",
+              () -> Origin.UNKNOWN, Runnable::run),
           ClusterParts.of(context), SimulatedTreeCalls.LIMITS);
       return backups.plan(choice).thenCompose(plan -> backups.begin(uuidOf(id), plan));
     })).orElseThrow(() -> new CommandFailedException("the backup has not begun")));
