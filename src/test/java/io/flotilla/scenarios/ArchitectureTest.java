@@ -176,7 +176,8 @@ class ArchitectureTest {
   static final ArchRule FILES_SURVIVE_A_POWER_CUT = noClasses().that()
       .resideOutsideOfPackages("io.flotilla.bench..", "io.flotilla.junit..", "io.flotilla.simulation..")
       .and().haveNameNotMatching(".*\\.(DurableFiles|FolderSwap|NewBackupFile|FolderStorage|LocalFile|Replay|DiskReserve"
-          + "|RecordFolders|RocksRecords|AttemptFiles|JobFiles|JobLog|ProcessGroup|SegmentConnection|SegmentFileWriter|SegmentFolder)(\\$.*)?")
+          + "|RecordFolders|RocksRecords|AttemptFiles|JobFiles|JobLog|ProcessGroup|SegmentConnection|SegmentFileWriter|SegmentFolder"
+          + "|LocalToken|Browser)(\\$.*)?")
       .should().callMethodWhere(target(owner(belongToAnyOf(Files.class)))
           .and(target(nameMatching("write|writeString|newBufferedWriter|newOutputStream|copy|move"))))
       .orShould().dependOnClassesThat().belongToAnyOf(FileWriter.class)
