@@ -6,9 +6,11 @@ import io.flotilla.kv.KvReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.zip.CRC32C;
 
@@ -23,6 +25,7 @@ record KeyLists(String prefix, String jobId, RecordStore store) {
   static final int ENTRY_BYTES = 16;
   /** Each holds a value in the heap. */
   private static final int CONCURRENT_DELETIONS = 8;
+  private static final byte[] CLOSED = {};
 
   @Since(LEVEL)
   record KeyList(List<ListedKey> keys) {
@@ -34,25 +37,42 @@ record KeyLists(String prefix, String jobId, RecordStore store) {
   record ListedKey(String name, int checksum) {}
 
   private interface ListUse {
-    void accept(byte[] list) throws IOException;
+    void accept(RecordStore.Item list) throws IOException;
   }
 
   void open() throws IOException {
     store.putIfAbsent(root(), owner());
   }
 
-  /** False for a job that began below {@link #LEVEL}. */
-  boolean isOpen() throws IOException {
-    return store.get(root()).isPresent();
+  /** False for a job that began below {@link #LEVEL}. Throws if the job has ended. */
+  boolean areKept() throws IOException {
+    if (store.get(root()).isPresent()) {
+      return true;
+    }
+    if (!Arrays.equals(store.get(prefix + OutputKeys.MARKER).orElse(CLOSED), owner())) {
+      throw ended();
+    }
+    return false;
   }
 
   /** A list is named after its content, so a second attempt takes no more space. */
   void add(List<RecordStore.Item> records) throws IOException {
-    byte[] list = KeyList.CODEC.encode(new KeyList(records.stream()
-        .map(item -> new ListedKey(item.key().substring(prefix.length()), checksumOf(item.value()))).toList()));
+    byte[] list = KeyList.CODEC.encode(new KeyList(records.stream().map(item -> entryOf(item.key(), item.value())).toList()));
     if (!store.putWhile(root(), owner(), root() + UUID.nameUUIDFromBytes(list), list)) {
-      throw new IOException("the output kv:%s no longer belongs to this job".formatted(prefix));
+      throw ended();
     }
+  }
+
+  ListedKey entryOf(String key, byte[] value) {
+    return new ListedKey(key.substring(prefix.length()), checksumOf(value));
+  }
+
+  private IOException ended() {
+    return new IOException("the output kv:%s no longer belongs to this job".formatted(prefix));
+  }
+
+  void forEachKey(Consumer<ListedKey> use) throws IOException {
+    forEachList(list -> KeyList.CODEC.decode(list.value()).keys().forEach(use));
   }
 
   /** Deletes the lists, and leaves their keys. */
@@ -63,7 +83,7 @@ record KeyLists(String prefix, String jobId, RecordStore store) {
   /** Deletes the lists, and those of their keys that no other client has written. */
   void closeAndDeleteKeys() throws IOException {
     close(list -> {
-      List<Boolean> _ = KeyList.CODEC.decode(list).keys().stream()
+      List<Boolean> _ = KeyList.CODEC.decode(list.value()).keys().stream()
           .gather(Gatherers.mapConcurrent(CONCURRENT_DELETIONS, this::deleteIfOwn)).toList();
     });
   }
@@ -82,13 +102,20 @@ record KeyLists(String prefix, String jobId, RecordStore store) {
   }
 
   private void close(ListUse beforeDeletion) throws IOException {
-    store.delete(root()); // first, so that a late attempt adds no list
+    boolean _ = store.putWhile(root(), owner(), root(), CLOSED); // first, so that a late attempt adds no list
+    forEachList(list -> {
+      beforeDeletion.accept(list);
+      store.delete(list.key());
+    });
+    store.delete(root());
+  }
+
+  private void forEachList(ListUse use) throws IOException {
     try {
       for (Iterator<RecordStore.Item> lists = store.scan(root(), RecordStore.afterPrefix(root())); lists.hasNext();) {
         RecordStore.Item list = lists.next();
         if (list.key().equals(root() + UUID.nameUUIDFromBytes(list.value()))) { // Otherwise it is another client's key.
-          beforeDeletion.accept(list.value());
-          store.delete(list.key());
+          use.accept(list);
         }
       }
     } catch (UncheckedIOException e) {

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
@@ -91,7 +92,7 @@ public final class RecordStore {
 
   /** Writes the value, unless the key already has one. */
   public void putIfAbsent(String key, byte[] value) throws IOException {
-    finishPut(Key.of(key), startPut(Key.of(key), value));
+    var _ = finishPut(Key.of(key), startPut(Key.of(key), value, new KvRequest.Condition.Absent()));
   }
 
   public void delete(String key) throws IOException {
@@ -124,16 +125,19 @@ public final class RecordStore {
     };
   }
 
-  /** Starts to write the value, unless the key already has one. {@link #finishPut} waits for the end. */
-  public CompletionStage<KvReply> startPut(Key key, byte[] value) {
-    return client.execute(new KvRequest.Put(key, value, new KvRequest.Condition.Absent()));
+  /** Starts to write the value. If the condition fails, the reply is the record in its way. {@link #finishPut} waits for the end. */
+  public CompletionStage<KvReply> startPut(Key key, byte[] value, KvRequest.Condition condition) {
+    return client.execute(new KvRequest.Put(key, value, condition)).thenCompose(reply -> reply instanceof KvReply.ConditionFailed
+        ? client.execute(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)) : CompletableFuture.completedFuture(reply));
   }
 
-  public void finishPut(Key key, CompletionStage<KvReply> begun) throws IOException {
-    KvReply reply = get(begun);
-    if (!(reply instanceof KvReply.Written) && !(reply instanceof KvReply.ConditionFailed)) {
-      throw refused("writing " + key, reply);
-    }
+  /** Empty if the value was written. Otherwise the record that has prevented it. */
+  public Optional<KvReply.Found> finishPut(Key key, CompletionStage<KvReply> begun) throws IOException {
+    return switch (get(begun)) {
+      case KvReply.Written _ -> Optional.empty();
+      case KvReply.Found found -> Optional.of(found);
+      case KvReply other -> throw refused("writing " + key, other);
+    };
   }
 
   public TaskObjects objects() {

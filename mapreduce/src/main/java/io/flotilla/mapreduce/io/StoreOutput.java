@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.table.Mutated;
 import io.flotilla.kv.table.Table;
@@ -33,6 +34,8 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
   private final OutputFormat<K, V> format;
   private final byte[] prefix;
   private final Target target;
+  /** Judged after the last write. */
+  private final Outcome ofAll;
   private final Optional<KeyLists> lists;
   private final int maxValueBytes;
   private final ByteSink sink = new ByteSink();
@@ -56,7 +59,9 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   private record Put(CompletionStage<?> reply, int bytes, Outcome outcome) {}
 
-  private StoreOutput(OutputFormat<K, V> format, String prefix, int maxValueBytes, Optional<KeyLists> lists, Target target) {
+  private StoreOutput(OutputFormat<K, V> format, String prefix, int maxValueBytes, Optional<KeyLists> lists, Outcome ofAll,
+      Target target) {
+    this.ofAll = ofAll;
     this.lists = lists;
     this.maxValueBytes = maxValueBytes;
     this.format = format;
@@ -66,19 +71,28 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
 
   static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, KeyLists lists, int maxValueBytes) throws IOException {
     RecordStore store = lists.store();
-    return new StoreOutput<>(format, lists.prefix(), maxValueBytes, lists.isOpen() ? Optional.of(lists) : Optional.empty(), (text, value) -> {
+    Optional<KeyLists> kept = lists.areKept() ? Optional.of(lists) : Optional.empty();
+    // Without lists, a key that the job has emitted twice would look like that of another client.
+    KvRequest.Condition condition = kept.isPresent() ? new KvRequest.Condition.Absent() : KvRequest.Condition.ALWAYS;
+    TakenKeys taken = new TakenKeys(lists);
+    return new StoreOutput<>(format, lists.prefix(), maxValueBytes, kept, taken::throwUnlessOwn, (text, value) -> {
       if (lists.reserves(text)) {
         throw new IllegalArgumentException("the job itself uses the key " + text);
       }
       Key key = Key.of(text);
-      CompletionStage<KvReply> reply = store.startPut(key, value);
-      return new Put(reply, value.length, () -> store.finishPut(key, reply));
+      CompletionStage<KvReply> reply = store.startPut(key, value, condition);
+      return new Put(reply, value.length, () -> {
+        Optional<KvReply.Found> inTheWay = store.finishPut(key, reply);
+        if (inTheWay.isPresent() && !Arrays.equals(inTheWay.get().value(), value)) {
+          taken.add(text, inTheWay.get());
+        }
+      });
     });
   }
 
   /** Sets the column in the row of each key. */
   static <K, V> StoreOutput<K, V> toColumn(OutputFormat<K, V> format, Table table, String column, long timestampMicros, int maxValueBytes) {
-    return new StoreOutput<>(format, "", maxValueBytes, Optional.empty(), (row, value) -> {
+    return new StoreOutput<>(format, "", maxValueBytes, Optional.empty(), () -> {}, (row, value) -> {
       CompletionStage<Mutated> reply = table.mutate(row, Mutation.set(column, timestampMicros, value));
       return new Put(reply, value.length, () -> RecordStore.get(reply));
     });
@@ -161,6 +175,7 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
     while (!underWay.isEmpty()) {
       finishFirst();
     }
+    ofAll.await();
   }
 
   @Override

@@ -7,7 +7,8 @@ package io.flotilla.mapreduce.job;
 public record StoreOnlyPlanner(JobPlanner planner) implements JobPlanner {
   static final String REFUSAL = "a job with code or with a path of the file system needs flotilla.remoting.tls, because every account of "
       + "the machine could submit it through the ports between the nodes. A cluster of 'up' gets its certificate after 'down' and 'up'. "
-      + "For other nodes, see docs/access.md. flotilla.insecure = on accepts the risk";
+      + "For other nodes, see docs/access.md. "
+      + "flotilla.insecure = on accepts the risk, and needs flotilla.access = on to keep access control";
 
   @Override
   public JobPlan plan(JobSpec spec, int slots) throws JobRefusedException {

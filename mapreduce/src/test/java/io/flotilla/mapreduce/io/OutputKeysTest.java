@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.api.Bytes;
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class OutputKeysTest {
   void aFailedJobDeletesOnlyItsOwnKeys() throws IOException, JobRefusedException {
     output.prepare(JOB);
     memory.set("out/1", "was there first");
-    writeKeys().commit();
+    assertThatThrownBy(() -> writeKeys().commit()).hasMessageContaining("another client has written the key out/1");
     writeKeys();
     memory.set("out/2", "changed");
     memory.set("out/3", "v");
@@ -56,6 +57,28 @@ class OutputKeysTest {
 
     assertThatThrownBy(late::commit).hasMessageContaining("no longer belongs");
     assertThat(memory.contents()).hasSize(KEYS);
+  }
+
+  @Test
+  void anAttemptThatBeginsAfterTheAbortWritesNothing() throws IOException, JobRefusedException {
+    output.prepare(JOB);
+    output.abort(JOB);
+
+    assertThatThrownBy(this::writeKeys).hasMessageContaining("no longer belongs");
+    assertThat(memory.contents()).isEmpty();
+  }
+
+  @Test
+  void aKeyThatTwoTasksEmitKeepsOneValue() throws IOException, JobRefusedException {
+    output.prepare(JOB);
+    for (String value : List.of("first", "second")) {
+      RecordOutput<Object, String> attempt = open();
+      attempt.write("key", value);
+      attempt.commit();
+    }
+    output.commit(JOB);
+
+    assertThat(memory.contents()).isEqualTo(Map.of("out/key", "first"));
   }
 
   @Test

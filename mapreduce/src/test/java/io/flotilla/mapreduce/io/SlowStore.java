@@ -4,11 +4,12 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A store that answers when the test decides. A job's output in it has no {@link KeyLists}.
+ * A store that answers when the test decides. The output of job-1 in it has no {@link KeyLists}.
  *
  * @param asked completes with the first request
  * @param reply the reply to all requests
@@ -22,6 +23,9 @@ public record SlowStore(CompletableFuture<KvRequest> asked, CompletableFuture<Kv
   public CompletionStage<KvReply> execute(KvRequest request) {
     if (request instanceof KvRequest.Get(var key, _) && key.toString().endsWith(OutputKeys.MARKER + "/")) {
       return CompletableFuture.completedFuture(new KvReply.NotFound());
+    }
+    if (request instanceof KvRequest.Get(var key, _) && key.toString().endsWith(OutputKeys.MARKER)) {
+      return CompletableFuture.completedFuture(new KvReply.Found("job-1".getBytes(StandardCharsets.UTF_8), 1, 1));
     }
     asked.complete(request);
     return reply;
