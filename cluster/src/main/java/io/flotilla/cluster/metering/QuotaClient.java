@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
 /** Reads and changes the quotas, from any node. Thread-safe. */
 public final class QuotaClient {
@@ -35,7 +36,12 @@ public final class QuotaClient {
 
   /** Without limits, it removes the quota. With {@code asOf}, it changes only the table with that number. */
   public CompletionStage<AdminReply> change(QuotaScope scope, Optional<QuotaLimits> limits, OptionalLong asOf) {
-    return RegistryChanges.with(SUBJECT, section.read(QuotaTable.CODEC::decodeTrusted), table -> change(table, scope.toString(), limits, asOf));
+    return amend(scope, _ -> limits, asOf);
+  }
+
+  /** The same with limits that depend on the present ones. A concurrent change is not lost, because the function then runs again. */
+  public CompletionStage<AdminReply> amend(QuotaScope scope, UnaryOperator<Optional<QuotaLimits>> next, OptionalLong asOf) {
+    return RegistryChanges.with(SUBJECT, section.read(QuotaTable.CODEC::decodeTrusted), table -> change(table, scope.toString(), next, asOf));
   }
 
   /** Done if the cluster can have quotas. */
@@ -43,7 +49,8 @@ public final class QuotaClient {
     return RegistryChanges.with(SUBJECT, section.level(), _ -> new AdminReply.Done().now());
   }
 
-  private CompletionStage<AdminReply> change(QuotaTable table, String prefix, Optional<QuotaLimits> limits, OptionalLong asOf) {
+  private CompletionStage<AdminReply> change(QuotaTable table, String prefix, UnaryOperator<Optional<QuotaLimits>> amend, OptionalLong asOf) {
+    Optional<QuotaLimits> limits = amend.apply(table.find(prefix));
     if (table.find(prefix).equals(limits)) {
       return new AdminReply.Done().now();
     }
@@ -56,6 +63,6 @@ public final class QuotaClient {
     }
     // A quota is most needed when the cluster is full.
     return section.send(GroupRequest.Kind.RECLAIMING_COMMAND, QuotaTable.CODEC.encode(next), QuotaTable.CODEC::decodeTrusted)
-        .thenCompose(reply -> reply.ifAnswered().map(stored -> change(stored, prefix, limits, asOf)).orElseGet(AdminReply.of(Optional.empty())::now));
+        .thenCompose(reply -> reply.ifAnswered().map(stored -> change(stored, prefix, amend, asOf)).orElseGet(AdminReply.of(Optional.empty())::now));
   }
 }

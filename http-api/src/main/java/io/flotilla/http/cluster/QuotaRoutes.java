@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -66,19 +67,21 @@ public record QuotaRoutes(QuotaClient client, QuotaGuard guard,
         throw Problem.badRequest("body: must have bytes, keys or both").refused();
       }
       return obstacles.apply(scope).thenAccept(obstacle -> obstacle.ifPresent(QuotaRoutes::refuse))
-          .thenCompose(_ -> AdminAnswers.show(client.read(), table -> {
-            Optional<QuotaLimits> before = table.find(scope.toString());
-            return set(scope, new QuotaLimits(bytes.apply(before.flatMap(QuotaLimits::bytes)), keys.apply(before.flatMap(QuotaLimits::keys))), asOf);
-          }));
+          .thenCompose(_ -> set(scope, before ->
+              new QuotaLimits(bytes.apply(before.flatMap(QuotaLimits::bytes)), keys.apply(before.flatMap(QuotaLimits::keys))), asOf));
     });
   }
 
-  private CompletionStage<Response> set(QuotaScope scope, QuotaLimits limits, OptionalLong asOf) {
-    if (limits.bytes().isEmpty() && limits.keys().isEmpty()) {
-      throw Problem.of(Problem.Kind.CONFLICT, "the quota of '%s' would have no limit; remove the quota instead".formatted(scope)).refused();
-    }
-    return client.change(scope, Optional.of(limits), asOf)
-        .thenApply(reply -> AdminAnswers.of(reply, Answers.json(jsonOf(scope.toString(), limits))));
+  private CompletionStage<Response> set(QuotaScope scope, Function<Optional<QuotaLimits>, QuotaLimits> change, OptionalLong asOf) {
+    AtomicReference<QuotaLimits> latest = new AtomicReference<>(change.apply(Optional.empty()));
+    return client.amend(scope, before -> {
+      QuotaLimits limits = change.apply(before);
+      if (limits.bytes().isEmpty() && limits.keys().isEmpty()) {
+        throw Problem.of(Problem.Kind.CONFLICT, "the quota of '%s' would have no limit; remove the quota instead".formatted(scope)).refused();
+      }
+      latest.set(limits);
+      return Optional.of(limits);
+    }, asOf).thenApply(reply -> AdminAnswers.of(reply, Answers.json(jsonOf(scope.toString(), latest.get()))));
   }
 
   /** A limit that is not named stays, and null removes it. */
