@@ -61,7 +61,7 @@ public final class SingleBucket {
         throw failure;
       }
       throw new CommandFailedException(("%1$s\nThe restore of s3://%2$s is unfinished, so the bucket is closed. The same command "
-          + "continues it. To give it up, run: flotilla files rb s3://%2$s")
+          + "continues it. To give it up, run: flotilla files rb --force s3://%2$s")
           .formatted(failure.getMessage(), target), failure);
     }
   }

@@ -5,6 +5,7 @@ import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.backup.contents.Parts;
+import io.flotilla.cluster.access.S3KeyPart;
 import io.flotilla.cluster.metering.QuotaPart;
 import io.flotilla.kv.salvage.Election;
 import io.flotilla.kv.salvage.Meta;
@@ -138,10 +139,15 @@ final class OtherParts {
 
   private void copyRecords(BackupReader reader, BackupWriter file) throws IOException {
     for (Optional<PartRecord> next = reader.nextRecord(); next.isPresent(); next = reader.nextRecord()) {
-      if (isFromBase(next.get().part())) {
+      if (isFromBase(next.get().part()) && !isRevoked(next.get())) {
         file.write(next.get());
       }
     }
+  }
+
+  /** Otherwise an S3 key that was revoked after the base would work again. */
+  private boolean isRevoked(PartRecord record) {
+    return record.part().equals(Parts.S3_KEYS) && salvage.meta().filter(meta -> !S3KeyPart.isIn(meta.access(), record.data())).isPresent();
   }
 
   /** A sentence about each part. */
@@ -152,6 +158,9 @@ final class OtherParts {
       lines.add(Parts.describe(Parts.QUOTAS) + ": from meta.");
     }
     fromBase.forEach(part -> lines.add("%s: from %s.".formatted(Parts.describe(part), base.orElseThrow().describe())));
+    if (isFromBase(Parts.S3_KEYS) && salvage.meta().isPresent()) {
+      lines.add("S3 keys that were revoked after that backup are left out. Those that were created after it must be issued again.");
+    }
     lacks().forEach(part -> lines.add(Parts.describe(part) + ": left out."));
     return lines;
   }

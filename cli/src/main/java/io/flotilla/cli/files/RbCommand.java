@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files rb}. */
-@Command(name = "rb", description = "Deletes a bucket. It must be empty, unless --force is given or its restore is unfinished.")
+@Command(name = "rb", description = "Deletes a bucket. It must be empty, unless --force is given.")
 final class RbCommand implements Callable<Integer> {
   @Parameters(paramLabel = "s3://BUCKET", converter = S3Url.BucketConverter.class, description = "the bucket")
   private S3Url bucket;
@@ -42,6 +42,8 @@ final class RbCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     if (isForced) {
       empty(store, err);
+    } else if (store.isBeingRestored(bucket)) {
+      throw new CommandFailedException(bucket + " has an unfinished restore: --force gives it up, and deletes the restored objects");
     }
     try {
       store.deleteBucket(bucket);

@@ -68,6 +68,16 @@ final class StoreCalls {
     }
   }
 
+  /** Any other refusal is left for the caller's own request. */
+  boolean isBeingRestored(S3Url bucket) throws IOException, InterruptedException {
+    try {
+      var _ = transport.send(listing(bucket).withQuery("max-keys", "1"));
+      return false;
+    } catch (StoreRefusal refusal) {
+      return refusal.hasCode("InvalidBucketState");
+    }
+  }
+
   void deleteBucket(S3Url bucket) throws IOException, InterruptedException {
     sendChange(StoreRequest.of("DELETE", bucket), "NoSuchBucket");
   }

@@ -10,6 +10,7 @@ import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -34,6 +35,12 @@ public final class S3KeyPart implements BackupPart {
   public S3KeyPart(GroupClient groups) {
     access = new AccessClient(groups);
     keys = new S3KeyClient(groups, access);
+  }
+
+  /** Whether the key of this record has not been revoked in the list. */
+  public static boolean isIn(AccessList list, byte[] record) {
+    AccessList.Token key = PartRefusal.decode(SavedS3Key.CODEC, record).key;
+    return list.s3Key(key.id()).equals(Optional.of(key));
   }
 
   @Override
