@@ -161,7 +161,7 @@ class ArchiveTest {
   @Test
   @Tag("verify")
   void theHelpAndTheVersionMakeNoTrialRun() throws Exception {
-    assertThat(succeed(WITH_CACHE + "./flotilla --version; ./flotilla --help; ./flotilla up --help")).contains("Flotilla 1.", "--detach");
+    assertThat(succeed(WITH_CACHE + "./flotilla --version; ./flotilla --help; ./flotilla up --help")).contains("Flotilla 2.", "--detach");
     assertThat(cachesOf(work)).isEmpty();
   }
 

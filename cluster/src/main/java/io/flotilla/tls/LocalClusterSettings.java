@@ -1,15 +1,16 @@
 package io.flotilla.tls;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.settings.SettingsReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Gives a node or a cluster client the certificate of the local cluster that it connects to, so that neither needs a setting. A node also
@@ -38,7 +39,7 @@ public final class LocalClusterSettings {
     }
     Path folder = reader.path(FOLDER);
     Path certificate = folder.resolve(LocalCertificate.FILE);
-    Optional<Config> contact = Files.isReadable(certificate) ? nodeAt(folder, contacts) : Optional.empty();
+    Optional<Config> contact = nodeAt(folder, contacts);
     if (contact.isEmpty()) {
       return root;
     }
@@ -54,16 +55,34 @@ public final class LocalClusterSettings {
 
   /** Unlike {@code nodes.json}, the nodes' configuration files also exist while the cluster is down. */
   private static Optional<Config> nodeAt(Path folder, Collection<String> contacts) {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("conf"), "*.conf")) {
-      for (Path file : files) {
-        Config node = ConfigFactory.parseFile(file.toFile());
-        if (usesCertificate(node) && isAmong(node.getInt(PORT), contacts)) {
-          return Optional.of(node);
-        }
-      }
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    Path conf = folder.resolve("conf");
+    if (!Files.isReadable(certificate) || !Files.isDirectory(conf)) {
       return Optional.empty();
+    }
+    try (Stream<Path> files = Files.list(conf)) {
+      if (!isOwn(certificate)) {
+        return Optional.empty();
+      }
+      return files.flatMap(file -> read(file).stream())
+          .filter(node -> usesCertificate(node) && isAmong(node.getInt(PORT), contacts)).findFirst();
     } catch (IOException e) {
-      throw new UncheckedIOException("%s = %s: cannot read its folder conf: %s".formatted(FOLDER, folder, e), e);
+      throw new UncheckedIOException("%s = %s: cannot be read: %s".formatted(FOLDER, folder, e), e);
+    }
+  }
+
+  /** In a shared folder, another account could offer a certificate whose key it has. Only an account in a container lacks a name. */
+  private static boolean isOwn(Path file) throws IOException {
+    String owner = Files.getOwner(file).getName();
+    return ProcessHandle.current().info().user().orElse(owner).equals(owner);
+  }
+
+  /** A damaged file must not stop a program that has other contacts. */
+  private static Optional<Config> read(Path file) {
+    try {
+      return Optional.of(ConfigFactory.parseFile(file.toFile()));
+    } catch (ConfigException _) {
+      return Optional.empty();
     }
   }
 

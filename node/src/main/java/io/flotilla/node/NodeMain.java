@@ -50,7 +50,7 @@ public final class NodeMain implements Callable<Integer> {
   @Option(names = "--data", paramLabel = "DIR", description = "data folder (flotilla.persistence.directory)")
   private Path data;
 
-  @Option(names = "--insecure", description = "listen beyond loopback without TLS (flotilla.insecure = on)")
+  @Option(names = "--insecure", description = "listen beyond loopback without TLS, and let every caller do everything (flotilla.insecure = on)")
   private boolean insecure;
 
   @Option(names = "--check", description = "only check the settings, and open neither the data folder nor a port")

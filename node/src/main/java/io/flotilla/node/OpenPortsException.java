@@ -6,6 +6,6 @@ public final class OpenPortsException extends IllegalArgumentException {
 
   OpenPortsException() {
     super("access control needs flotilla.remoting.tls, because the ports between the nodes would admit every account of this machine. "
-        + "See docs/access.md for a certificate. flotilla.insecure = on accepts the risk");
+        + "See docs/access.md for a certificate. To accept the risk, set both flotilla.access = on and flotilla.insecure = on");
   }
 }

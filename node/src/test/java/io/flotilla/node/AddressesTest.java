@@ -7,15 +7,26 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The addresses on which a node listens, and those that it advertises. No test opens a port. */
 class AddressesTest {
+  @TempDir
+  private Path folder;
+
+  /** For keys that turn access control on. */
+  private NodeSettings readWithCertificate(String keys) throws IOException {
+    return read(keys + ", " + TestCertificate.keysIn(folder));
+  }
+
   private static NodeSettings read(String keys) {
     return NodeSettings.from(
         ConfigFactory.parseString("flotilla { node.id = n1, persistence.directory = data, %s }".formatted(keys)));
@@ -45,8 +56,8 @@ class AddressesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"remoting", "mapreduce.shuffle"})
-  void theRuleOfLoopbackJudgesTheBindAddress(String block) {
-    assertThat(read(block + " { host = 10.0.0.1, bind-host = 127.0.0.1 }").ports())
+  void theRuleOfLoopbackJudgesTheBindAddress(String block) throws IOException {
+    assertThat(readWithCertificate(block + " { host = 10.0.0.1, bind-host = 127.0.0.1 }").ports())
         .allMatch(port -> port.host().equals("127.0.0.1"));
     assertThatThrownBy(() -> read(block + ".bind-host = 0.0.0.0"))
         .hasMessageStartingWith("flotilla.%s.bind-host = 0.0.0.0: must be a loopback address", block);
@@ -81,8 +92,8 @@ class AddressesTest {
   @ParameterizedTest
   @CsvSource({"https://10.0.0.1, https://10.0.0.1, true", "http://127.0.0.1:9000/, http://127.0.0.1:9000, false",
       "http://[::1]:1, http://[::1]:1, false"})
-  void anAdvertisedUrlBeyondLoopbackTurnsAccessControlOn(String given, String advertised, boolean controlsAccess) {
-    NodeSettings settings = read("http.advertised-url = \"%s\"".formatted(given));
+  void anAdvertisedUrlBeyondLoopbackTurnsAccessControlOn(String given, String advertised, boolean controlsAccess) throws IOException {
+    NodeSettings settings = readWithCertificate("http.advertised-url = \"%s\"".formatted(given));
 
     assertThat(settings.httpUrl()).isEqualTo(advertised);
     assertThat(settings.http().controlsAccess()).isEqualTo(controlsAccess);

@@ -26,7 +26,7 @@ class ConfigFileTest {
 
   @Test
   void anIncludedFileMayBeUtf16() throws IOException {
-    Files.writeString(folder.resolve("more.conf"), "flotilla.access = on\r\n", StandardCharsets.UTF_16);
+    Files.writeString(folder.resolve("more.conf"), "flotilla { access = on, insecure = on }\r\n", StandardCharsets.UTF_16);
 
     assertThat(read("include \"more\"").http().controlsAccess()).isTrue();
     assertThat(read("include required(file(\"%s\"))".formatted(folder.resolve("more.conf"))).http().controlsAccess()).isTrue();

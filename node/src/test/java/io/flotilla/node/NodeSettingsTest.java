@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.HttpSettings;
-import io.flotilla.tls.LocalCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,9 +125,7 @@ class NodeSettingsTest {
       "'insecure = on, http.tls { certificate = a, key = b, client-ca = c }', true",
       "'etcd { port = 2379, tls { certificate = a, key = b, client-ca = c } }', true"})
   void accessControlIsOnBeyondLoopbackOrWithAClientCa(String settings, boolean isOn, @TempDir Path folder) throws IOException {
-    Path certificate = folder.resolve(LocalCertificate.FILE);
-    LocalCertificate.create(certificate);
-    Config config = with("flotilla { %s }".formatted(settings)).withFallback(LocalCertificate.settingsFor(certificate));
+    Config config = with("flotilla { %s\n%s }".formatted(TestCertificate.keysIn(folder), settings));
 
     assertThat(NodeSettings.from(config).http().controlsAccess()).isEqualTo(isOn);
   }

@@ -43,7 +43,7 @@ class ZooKeeperFrontendTest {
       "zookeeper { host = 0.0.0.0, tls { certificate = a, key = b, client-ca = c } }|true",
       "zookeeper { host = 0.0.0.0, sasl-users = USERS, tls { certificate = a, key = b } }|true"})
   void aPortBeyondLoopbackTurnsAccessControlOn(String block, boolean controlsAccess) throws IOException {
-    assertThat(read(block).http().controlsAccess()).isEqualTo(controlsAccess);
+    assertThat(read(TestCertificate.keysIn(folder) + "\n" + block).http().controlsAccess()).isEqualTo(controlsAccess);
   }
 
   @ParameterizedTest

@@ -68,6 +68,11 @@ public final class NodeConfig {
     return plan.settings().entrySet().stream().anyMatch(setting -> setting.getKey().startsWith(REMOTING_TLS) && !setting.getValue().isEmpty());
   }
 
+  /** Without settings, reading the defaults would only delay the start. */
+  public static boolean controlsAccess(Path folder, ClusterPlan plan) {
+    return !plan.settings().isEmpty() && checked(folder, plan, plan.nodes().getFirst()).http().controlsAccess();
+  }
+
   /** Whether {@code up} has written this file. */
   public static boolean isOurs(Path file) throws IOException {
     return beginsWith(file, HEADER);
@@ -89,7 +94,10 @@ public final class NodeConfig {
   public static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node, Map<String, Integer> ports) throws IOException {
     Path file = fileOf(folder, node.id());
     DurableFiles.createFolders(file.getParent());
-    Config config = ConfigFactory.parseMap(ports).withFallback(withSettings(folder, plan, node)).withoutPath(ID);
+    // A node that joins takes this key from the file, and lacks the other settings that may have turned it on.
+    Map<String, String> access = controlsAccess(folder, plan) ? Map.of("flotilla.access", "on") : Map.of();
+    Config config = ConfigFactory.parseMap(ports).withFallback(ConfigFactory.parseMap(access))
+        .withFallback(withSettings(folder, plan, node)).withoutPath(ID);
     String text = HEADER_WITH_SETTINGS + config.root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
     DurableFiles.writeSecret(file, text.getBytes(StandardCharsets.UTF_8));
     return file;

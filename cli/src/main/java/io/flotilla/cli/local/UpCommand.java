@@ -325,8 +325,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void requireAccessControl(Path folder, ClusterPlan plan, List<LocalNode> all) {
-    boolean isWanted = plan.settings().containsKey("flotilla.access")
-        && NodeConfig.checked(folder, plan, plan.nodes().getFirst()).http().controlsAccess();
+    boolean isWanted = NodeConfig.controlsAccess(folder, plan);
     List<URI> open = isWanted ? Endpoints.ofLocal(all, Duration.ZERO, folder).withoutAccessControl() : List.of();
     if (!open.isEmpty()) {
       throw new CommandFailedException(("Access control is still off at %s: anybody can read and write there. The setting is saved; "

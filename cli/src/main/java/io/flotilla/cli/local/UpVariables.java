@@ -23,7 +23,7 @@ final class UpVariables implements IDefaultValueProvider {
     return key != null && variables().config().hasPath(key) ? valueOf(key) : null;
   }
 
-  /** The keys that no option stands for, by the names of their variables(). */
+  /** The keys that no option stands for, by the names of their variables. */
   static SortedMap<String, String> keys() {
     SortedMap<String, String> keys = new TreeMap<>(variables().settings());
     keys.values().removeAll(KEYS_OF_OPTIONS.values());

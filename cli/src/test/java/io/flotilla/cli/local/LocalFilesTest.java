@@ -2,6 +2,7 @@ package io.flotilla.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -160,16 +161,30 @@ class LocalFilesTest {
   void aNodeUsesTheCertificateOnlyIfItsContactIsOfTheLocalCluster() throws IOException {
     Path certificate = folder.resolve(LocalCertificate.FILE);
     LocalCertificate.create(certificate);
+    assertThat(certificateOfNodeWith("n1=127.0.0.1:18080")).as("no node has started yet").isEmpty();
     NodeConfig.write(folder, PLAN, PLAN.nodes().getFirst(), Map.of());
+    Files.writeString(NodeConfig.fileOf(folder, "n0"), "{ damaged");
 
     assertThat(certificateOfNodeWith("n1=127.0.0.1:18080")).contains(certificate.toString());
     assertThat(certificateOfNodeWith("n1=127.0.0.1:7355")).isEmpty();
   }
 
   @Test
+  void aNodeDoesNotTrustTheCertificateOfAnotherAccount() throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "needs root, to give a file to another account");
+    Path certificate = folder.resolve(LocalCertificate.FILE);
+    LocalCertificate.create(certificate);
+    NodeConfig.write(folder, PLAN, PLAN.nodes().getFirst(), Map.of());
+    Files.setAttribute(certificate, "unix:uid", 65_534);
+
+    assertThat(certificateOfNodeWith("n1=127.0.0.1:18080")).isEmpty();
+  }
+
+  @Test
   void aNodeThatJoinsAProtectedClusterHasAccessControl() throws IOException {
     LocalCertificate.create(folder.resolve(LocalCertificate.FILE));
-    NodeConfig.write(folder, PLAN.with(Optional.empty(), List.of(), Map.of("flotilla.access", "on")), PLAN.nodes().getFirst(), Map.of());
+    Map<String, String> behindProxy = Map.of("flotilla.http.advertised-url", "https://10.0.0.1");
+    NodeConfig.write(folder, PLAN.with(Optional.empty(), List.of(), behindProxy), PLAN.nodes().getFirst(), Map.of());
 
     assertThat(nodeWith("n1=127.0.0.1:18080").http().controlsAccess()).isTrue();
   }
