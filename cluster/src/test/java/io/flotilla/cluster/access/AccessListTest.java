@@ -12,6 +12,16 @@ class AccessListTest {
   }
 
   @Test
+  void aSavedS3KeyIsInTheListUntilItIsRevoked() {
+    AccessList.Token key = new AccessList.Token("KEY", "shop", Optional.empty());
+    AccessList list = AccessList.EMPTY.withName("shop", Permissions.NONE).withS3Key(key);
+    byte[] saved = S3KeyPart.SavedS3Key.CODEC.encode(new S3KeyPart.SavedS3Key(key, Permissions.NONE, "secret"));
+
+    assertThat(S3KeyPart.isIn(list, saved)).isTrue();
+    assertThat(S3KeyPart.isIn(list.withoutToken("KEY"), saved)).isFalse();
+  }
+
+  @Test
   void aSavedTokenNeverGetsOtherPermissions() {
     AccessList current = withUser(AccessList.EMPTY, "ops", Permissions.ALL, "new");
     AccessList saved = withUser(withUser(AccessList.EMPTY, "ops", Permissions.NONE, "old"), "shop", Permissions.NONE, "shop");
