@@ -19,6 +19,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
@@ -112,14 +114,17 @@ class StrangerTest {
     String trusted = Files.readString(cluster.folder().resolve(LocalCertificate.FILE)).replaceFirst("(?s)-+BEGIN PRIVATE.*KEY-+", "");
     Path authority = Files.writeString(folder.resolve("public.pem"), trusted);
     TlsFiles withForeignKey = new TlsFiles(new TlsSettings(foreign.toString(), foreign.toString(), authority.toString(), false));
+    String own = cluster.folder().resolve(LocalCertificate.FILE).toString();
+    TlsFiles withOwnKey = new TlsFiles(new TlsSettings(own, own, own, false));
 
     List<Integer> ports = portsForNodes();
     assertThat(ports).hasSize(4);
     List<Integer> answering = new ArrayList<>();
     for (int port : ports) {
-      try (SSLSocket socket = (SSLSocket) withForeignKey.context().getSocketFactory().createSocket("127.0.0.1", port)) {
-        socket.setSoTimeout((int) Await.LIMIT.toMillis());
-        socket.startHandshake(); // With TLS 1.3, a client learns of its refusal only when it reads.
+      try (SSLSocket socket = connect(withOwnKey, port)) {
+        socket.startHandshake();
+      }
+      try (SSLSocket socket = connect(withForeignKey, port)) {
         if (receivesAByte(socket)) {
           answering.add(port);
         }
@@ -144,10 +149,17 @@ class StrangerTest {
     assertThat(upOutput).contains(credentials.toString()).doesNotContain(secret);
   }
 
-  private static boolean receivesAByte(Socket socket) {
+  private static SSLSocket connect(TlsFiles tls, int port) throws IOException {
+    SSLSocket socket = (SSLSocket) tls.context().getSocketFactory().createSocket("127.0.0.1", port);
+    socket.setSoTimeout((int) Await.LIMIT.toMillis());
+    return socket;
+  }
+
+  /** With TLS 1.3, a client learns of its refusal during the handshake or at its first read. */
+  private static boolean receivesAByte(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() >= 0;
-    } catch (IOException _) {
+    } catch (SSLException | SocketException _) {
       return false;
     }
   }
