@@ -18,6 +18,7 @@ import io.flotilla.tls.TlsSettings;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -166,7 +167,7 @@ class StrangerTest {
 
   /** Sends a request of {@code SegmentProtocol} without a secret. */
   private static String refusalOfMapOutput(TlsFiles tls, int port) throws IOException {
-    try (Socket plain = new Socket("127.0.0.1", port)) {
+    try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port)) {
       Socket socket = NodeSockets.ofClient(tls, plain, "127.0.0.1");
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       out.writeLong(0x464D534800000001L);

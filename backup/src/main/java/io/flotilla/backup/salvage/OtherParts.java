@@ -33,7 +33,7 @@ final class OtherParts {
   /** All parts that the cluster had, as far as the folders or the base show it. */
   private final SortedSet<String> known = new TreeSet<>();
   private final Map<Protocol, Found> fromFolders = new EnumMap<>(Protocol.class);
-  private final SortedSet<String> fromBase = new TreeSet<>();
+  private final Set<String> fromBase = new TreeSet<>();
   private final List<byte[]> quotas;
   private Optional<Rescue.Base> base = Optional.empty();
 

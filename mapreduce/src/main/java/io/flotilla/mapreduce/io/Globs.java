@@ -96,6 +96,7 @@ final class Globs {
     return found;
   }
 
+  @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer path could match.
   private static boolean mayContainMatches(String glob, Path folder) {
     Matcher start = GlobPattern.of(glob).matcher(folder + "/");
     return start.matches() || start.hitEnd();

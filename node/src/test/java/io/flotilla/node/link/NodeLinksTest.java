@@ -217,7 +217,7 @@ class NodeLinksTest {
 
     Frame hello = new Frame.Hello(CLUSTER, played, b.address);
     assertRefused(connect(b, hello), "does not use TLS");
-    try (Socket plain = new Socket("127.0.0.1", b.linkPort())) {
+    try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), b.linkPort())) {
       plain.setSoTimeout((int) PATIENCE.toMillis());
       assertThat(NodeSockets.ofClient(new TlsFiles(local), plain, "127.0.0.1")).isSameAs(plain);
       assertThat(write(plain, hello)).isTrue();
