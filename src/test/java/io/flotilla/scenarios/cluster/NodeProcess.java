@@ -167,8 +167,13 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   public HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
-    return http.send(LocalTokens.request(URI.create(url() + path), data).timeout(PATIENCE).header("Content-Type", "application/json")
+    return http.send(LocalTokens.request(URI.create(url() + path), dataAsTheNodeSeesIt()).timeout(PATIENCE).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** The node may have its disk in a mount namespace of its own. */
+  private Path dataAsTheNodeSeesIt() {
+    return process.map(running -> Path.of("/proc/" + running.pid() + "/root" + data)).filter(Files::exists).orElse(data);
   }
 
   @Override

@@ -57,7 +57,8 @@ class UpWithFilesTest {
       Cli.until(revoke -> revoke.status() == 0 || revoke.err().contains("no token has"), home, "access", "revoke", key.accessKeyId());
       Cli.until(up -> up.status() == 0 && up.err().contains("no longer accepts the key"), home, "up", "--detach");
       assertThat(cluster.key()).isEqualTo(key);
-      assertThat(run("up", "--detach", "--files").out()).contains(cluster.key().secretAccessKey()).doesNotContain(key.accessKeyId());
+      assertThat(run("up", "--detach", "--files").out()).contains(cluster.key().accessKeyId())
+          .doesNotContain(key.accessKeyId(), cluster.key().secretAccessKey());
       assertThat(home.resolve(".flotilla/s3-credentials.1")).content().contains(key.accessKeyId());
 
       run("down");

@@ -1,6 +1,8 @@
 package io.flotilla.scenarios.witness;
 
 import io.flotilla.raft.PeerId;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +12,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Proxies in front of the nodes' ports. A node listens on {@link #BEHIND}, and advertises the same port on 127.0.0.1. */
 final class Links implements AutoCloseable {
@@ -33,12 +38,13 @@ final class Links implements AutoCloseable {
 
   /** Only passes the bytes on. */
   void forward(int port) throws IOException {
-    listen(port, InputStream::transferTo);
+    listen(port, Optional.empty(), InputStream::transferTo);
   }
 
-  /** Stands in front of a node's port for remoting. */
-  void tap(String node, int port) throws IOException {
-    listen(port, (from, to) -> {
+  /** Stands in front of a node's port for remoting. It decrypts the bytes with the cluster's certificate. */
+  void tap(String node, int port, Path certificate) throws IOException {
+    String file = certificate.toString();
+    listen(port, Optional.of(new TlsFiles(new TlsSettings(file, file, file, false)).context().getSocketFactory()), (from, to) -> {
       byte[] buffer = new byte[1 << 16];
       int length = from.readNBytes(buffer, 0, SENDER_OFFSET + Long.BYTES);
       Connection connection = new Connection(node, ByteBuffer.wrap(buffer).getLong(SENDER_OFFSET), new ByteArrayOutputStream());
@@ -66,14 +72,14 @@ final class Links implements AutoCloseable {
         .anyMatch(connection -> connection.bytes.toString(StandardCharsets.ISO_8859_1).contains(text));
   }
 
-  private void listen(int port, Relay relay) throws IOException {
+  private void listen(int port, Optional<SSLSocketFactory> tls, Relay relay) throws IOException {
     ServerSocket server = new ServerSocket(port, 0, InetAddress.ofLiteral("127.0.0.1"));
     ports.add(server);
     Thread.startVirtualThread(() -> {
       try {
         while (true) {
           Socket client = server.accept();
-          Thread.startVirtualThread(() -> connect(client, relay));
+          Thread.startVirtualThread(() -> connect(client, tls, relay));
         }
       } catch (IOException _) {
         // The port was closed.
@@ -81,8 +87,10 @@ final class Links implements AutoCloseable {
     });
   }
 
-  private static void connect(Socket client, Relay relay) {
-    try (client; Socket node = new Socket(InetAddress.ofLiteral(BEHIND), client.getLocalPort())) {
+  private static void connect(Socket accepted, Optional<SSLSocketFactory> tls, Relay relay) {
+    try (accepted; Socket behind = new Socket(InetAddress.ofLiteral(BEHIND), accepted.getLocalPort())) {
+      Socket client = tls.isEmpty() ? accepted : tls.get().createSocket(accepted, null, true);
+      Socket node = tls.isEmpty() ? behind : tls.get().createSocket(behind, BEHIND, behind.getPort(), true);
       Thread.startVirtualThread(() -> copy(node, client, InputStream::transferTo));
       copy(client, node, relay);
     } catch (IOException _) {

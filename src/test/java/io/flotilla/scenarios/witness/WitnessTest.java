@@ -11,6 +11,7 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.files.FilesCluster;
 import io.flotilla.scenarios.zookeeper.ZooKeeperCluster;
+import io.flotilla.tls.LocalCertificate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +77,7 @@ class WitnessTest {
     try {
       Await.until("the ports are chosen", () -> starting.isDone() || ClusterPlan.read(data).isPresent());
       for (ClusterPlan.Node node : ClusterPlan.read(data).map(ClusterPlan::nodes).orElse(List.of())) {
-        LINKS.tap(node.id(), node.remotingPort());
+        LINKS.tap(node.id(), node.remotingPort(), data.resolve(LocalCertificate.FILE));
       }
     } finally {
       files = starting.join();
