@@ -11,7 +11,6 @@ import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
-import io.flotilla.etcd.wire.Method;
 import io.flotilla.traffic.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +94,7 @@ public final class Access {
 
   /** True until the node has read the access list, unless the call's credential needs none. */
   boolean lacksUsersFor(Call call) {
-    return call.method == Method.AUTHENTICATE ? users.lacksList() : users.lacksListFor(call.metadata.token());
+    return users.lacksListFor(call.password.isEmpty() ? call.metadata.token() : call.password.filter(text -> text.startsWith(TOKEN_START)));
   }
 
   /** Refuses a wrong token, and with access control a call without a valid token or certificate. */

@@ -31,6 +31,8 @@ final class Call {
   final Metadata metadata;
   /** It changes if the node gets its users only after the call was opened. */
   Tenant tenant;
+  /** That of a login, once its request has arrived. */
+  Optional<String> password = Optional.empty();
   final CallThrottle.Turns turns = new CallThrottle.Turns();
   final long beganNanos;
   final Sink sink;

@@ -114,7 +114,7 @@ final class Dispatcher {
 
   private void onMessage(GatewayMessage message) {
     switch (message) {
-      case RequestReceived(var call, var request, var handled) -> users.run(call, () -> onRequest(call, request, handled));
+      case RequestReceived(var call, var request, var handled) -> users.run(call, request, () -> onRequest(call, request, handled));
       case RequestsEnded(var call)          -> users.run(call, () -> onRequestsEnded(call));
       case FailCall(var call, var error)    -> call.fail(error);
       case Stop(var done)                   -> onStop(done);

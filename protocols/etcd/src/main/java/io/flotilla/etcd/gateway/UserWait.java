@@ -1,13 +1,16 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.traffic.Tenant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,6 +36,14 @@ final class UserWait {
     } else {
       step.run();
     }
+  }
+
+  /** The same for the step of a request. A login with the local token must not wait, because the cluster may have no majority. */
+  void run(Call call, Request request, Runnable step) {
+    if (request instanceof AuthenticateRequest login) {
+      call.password = Optional.of(login.password());
+    }
+    run(call, step);
   }
 
   /** Continues the calls whose wait is over. */
