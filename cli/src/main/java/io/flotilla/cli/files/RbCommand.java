@@ -51,6 +51,9 @@ final class RbCommand implements Callable<Integer> {
       if (!isForced && refusal.hasCode("BucketNotEmpty")) {
         throw new CommandFailedException(bucket + " is not empty: --force also deletes its objects", refusal);
       }
+      if (refusal.hasCode("InvalidBucketState")) {
+        throw new CommandFailedException(bucket + " has an unfinished restore, which can be given up from level 8; run: flotilla upgrade finish", refusal);
+      }
       throw refusal;
     }
     err.println("deleted " + bucket);
