@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,6 +48,7 @@ class RollingUpgradeTest {
   private static final Map<Integer, String> SHOWN_VERSIONS =
       Map.of(1, "older", 2, "1.0.0", 3, "1.1.0", 4, "1.2.0", 5, "1.3.0", 6, "1.4.0", 7, "1.5.0");
   private static final int LEVEL_OF_BACKUP_PARTS = 3;
+  private static final int LEVEL_OF_SEGMENTS = 7;
   private static final int FILLER_BYTES = 500_000;
   private static final long UNREACHED_VERSION = 1_000_000_000;
 
@@ -98,7 +100,7 @@ class RollingUpgradeTest {
 
     Cli.until(result -> result.out().contains("The nodes talk over links."), folder, "status", "--endpoint", n1.url());
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
-    assertThat(folder.resolve("n1/journal")).doesNotExist();
+    assertThat(Files.exists(folder.resolve("n1/journal"))).as("n1 has segments").isEqualTo(level >= LEVEL_OF_SEGMENTS);
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
     EqualReplicas.assertAt(n2);
