@@ -50,10 +50,16 @@ class ConversionTest {
 
       cluster.kill(List.of("n2", "n3"));
       cluster.up(3);
-      assertThat(items(cluster)).containsAll(recorded.required("items")).hasSize(recorded.required("items").size() + 1);
+      List<JsonNode> items = items(cluster);
+      assertThat(items).containsAll(recorded.required("items")).hasSize(recorded.required("items").size() + 1);
 
       cluster.complete("n1", "POST", "/v1/cluster/upgrade", "");
       EqualReplicas.assertAt(cluster, "n1");
+      assertThat(items(cluster)).isEqualTo(items);
+
+      cluster.kill(List.of("n1", "n2", "n3"));
+      cluster.up(3);
+      assertThat(items(cluster)).isEqualTo(items);
     }
   }
 

@@ -6,33 +6,48 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Restores the backups of a {@link GoldenFolder} into empty nodes. Only such a restore loads their quotas. */
+/**
+ * Restores the backups of a {@link GoldenFolder} into empty nodes. The folder's own questions only verify each backup, the
+ * encrypted ones too, and restore one bucket of each repository.
+ */
 @Tag("slow")
 @Tag("release")
 class GoldenBackupTest {
+  /** The values that nothing has changed between the backups and the recorded answers. */
+  private static final Pattern KEPT = Pattern.compile("GET /v1/(kv/.%2F(large|once|blob)|tables/\\w+/rows.*"
+      + "|zookeeper/data\\?path=/(early|late)|registers/(early|late)|etcd/value.*)");
+
   @ParameterizedTest
-  @MethodSource("io.flotilla.scenarios.compatibility.Levels#releasedFromSix")
-  void aRestoredNodeHasTheQuotasOfTheFolder(int level, @TempDir Path folder) throws Exception {
+  @CsvSource({"2, backup.gz", "3, backup.gz", "3, backups", "4, backup.gz", "4, backups", "5, backup.gz", "5, backups",
+      "6, backup.gz", "6, backups", "7, backup.gz", "7, backups"})
+  void aRestoredNodeHasTheValuesAndQuotasOfTheFolder(int level, String backup, @TempDir Path folder) throws Exception {
     GoldenFolder.unpack(level, folder);
-    Exchange recorded = Exchange.readAll(Levels.file(level, GoldenFolder.ANSWERS)).stream()
-        .filter(exchange -> exchange.title().equals("GET /v1/quotas")).findFirst().orElseThrow();
-    for (String backup : List.of(GoldenFolder.BACKUP, GoldenFolder.REPOSITORY)) {
-      Path target = Files.createDirectory(folder.resolve("from-" + backup));
-      try (SingleNode node = new SingleNode(target, level); Player player = node.player()) {
-        GoldenFolder.backup(node, target, "restore ../" + backup);
-        JsonNode restored = player.record(List.of(recorded)).getFirst().answer();
-        assertThat(limitsIn(restored)).as(backup).isNotEmpty().isEqualTo(limitsIn(recorded.answer()));
+    Path target = Files.createDirectory(folder.resolve("restored"));
+    try (SingleNode node = new SingleNode(target, level); Player player = node.player()) {
+      GoldenFolder.backup(node, target, "restore ../" + backup);
+      for (Exchange recorded : GoldenFolder.questions(level)) {
+        if (recorded.title().equals("GET /v1/quotas")) {
+          assertThat(limitsIn(bodyOf(recorded, player))).isNotEmpty().isEqualTo(limitsIn(recorded.answer().path("body")));
+        } else if (KEPT.matcher(recorded.title()).matches() && recorded.headers().isEmpty()) {
+          assertThat(Differences.between(recorded.answer().path("body"), bodyOf(recorded, player), recorded.varies()))
+              .as(recorded.title()).isEmpty();
+        }
       }
     }
   }
 
-  private static List<List<JsonNode>> limitsIn(JsonNode answer) {
-    return answer.at("/body/quotas").valueStream()
+  private static JsonNode bodyOf(Exchange question, Player player) throws Exception {
+    return player.record(List.of(question)).getFirst().answer().path("body");
+  }
+
+  private static List<List<JsonNode>> limitsIn(JsonNode body) {
+    return body.path("quotas").valueStream()
         .map(quota -> List.of(quota.path("prefix"), quota.at("/limit/bytes"), quota.at("/limit/keys"))).toList();
   }
 }

@@ -103,6 +103,12 @@ final class GoldenFolder {
     }
   }
 
+  /** The recorded questions with their answers, except the one for the level, which an upgrade changes. */
+  static List<Exchange> questions(int level) throws IOException {
+    return Exchange.readAll(Levels.file(level, ANSWERS)).stream()
+        .filter(question -> !question.title().equals("GET /v1/cluster/upgrade")).toList();
+  }
+
   /** Returns the questions, with the ids and tokens that the node has given out. */
   private static String fillAndKill(int level, Path folder) throws Exception {
     String afterRestart;

@@ -44,12 +44,21 @@ class GoldenQuarantineTest {
   @Tag("release")
   @ParameterizedTest
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#releasedFromSix")
-  void theReplicaStaysStoppedUntilItsRepair(int level, @TempDir Path folder) throws Exception {
+  void theReplicaStaysStoppedThroughTheUpgradeUntilItsRepair(int level, @TempDir Path folder) throws Exception {
     try (Nodes nodes = new Nodes(Zips.unpack(Levels.file(level, FILE), folder))) {
       nodes.start("n1", 0);
       nodes.start("n2", 0);
       List<Stock> machinesOfN3 = nodes.start("n3", 0);
       assertThat(nodes.changeThroughN3(-8)).isEqualTo(42);
+      nodes.awaitQuarantine();
+      nodes.finishUpgrade();
+      assertThat(machinesOfN3).allMatch(stock -> itemsOf(stock) == 0);
+    }
+    try (Nodes nodes = new Nodes(folder)) {
+      nodes.start("n1", 0);
+      nodes.start("n2", 0);
+      List<Stock> machinesOfN3 = nodes.start("n3", 0);
+      assertThat(nodes.changeThroughN3(0)).isEqualTo(42);
       nodes.awaitQuarantine();
       assertThat(machinesOfN3).allMatch(stock -> itemsOf(stock) == 0);
 
@@ -65,8 +74,8 @@ class GoldenQuarantineTest {
     try (Nodes nodes = new Nodes(folder)) {
       IDS.forEach(id -> nodes.start(id, id.equals("n3") ? 1 : 0));
       nodes.awaitReady();
+      nodes.finishUpgrade();
       nodes.send("""
-          {"request":"POST /v1/cluster/upgrade","until":"finished.:true"}
           {"request":"PUT /v1/groups/stock_1/members","body":{"voters":["n1","n2","n3"]},"until":"^(?!.*problem)"}""");
       nodes.changeThroughN3(50);
       nodes.send("""
@@ -135,10 +144,20 @@ class GoldenQuarantineTest {
     }
 
     void send(String script) throws IOException, InterruptedException {
-      URI url = URI.create(running.get("n1").httpUrl().orElseThrow());
-      try (Player player = new Player(url, url, url, folder.resolve("n1"), folder)) {
+      try (Player player = player()) {
         player.succeed(script);
       }
+    }
+
+    void finishUpgrade() throws IOException, InterruptedException {
+      try (Player player = player()) {
+        player.finishUpgrade();
+      }
+    }
+
+    private Player player() {
+      URI url = URI.create(running.get("n1").httpUrl().orElseThrow());
+      return new Player(url, url, url, folder.resolve("n1"), folder);
     }
 
     @Override

@@ -61,11 +61,15 @@ final class Player implements AutoCloseable {
 
   /** Fails at the first answer that differs from the recorded one. */
   void replay(Path file) throws IOException, InterruptedException {
-    for (Exchange exchange : Exchange.readAll(file)) {
+    replay(file.toString(), Exchange.readAll(file));
+  }
+
+  void replay(String source, List<Exchange> exchanges) throws IOException, InterruptedException {
+    for (Exchange exchange : exchanges) {
       Answer answer = play(exchange);
       assertThat(Differences.between(exchange.answer(), answer.toJson(exchange), exchange.varies())).as("""
           %s: the answer to '%s' has changed. Programs rely on its status and fields, so keep them. You may add fields.
-          Today: %s""", file, exchange.title(), answer).isEmpty();
+          Today: %s""", source, exchange.title(), answer).isEmpty();
       keep(exchange, answer);
     }
   }
@@ -95,6 +99,13 @@ final class Player implements AutoCloseable {
       }
     }
     return answered;
+  }
+
+  /** Does what {@code flotilla upgrade finish} does. Returns once all groups have today's level. */
+  void finishUpgrade() throws IOException, InterruptedException {
+    succeed("""
+        {"request":"POST /v1/cluster/upgrade","until":"finished.:true"}
+        {"request":"GET /v1/cluster/upgrade","until":"finished.:true"}""");
   }
 
   /** Replaces the variables that answers have set. The others stay, because a later node has other ports. */

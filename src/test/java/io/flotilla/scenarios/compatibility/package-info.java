@@ -6,16 +6,18 @@
  * <li>{@code StoredFormatsTest}, {@code JavaApiTest} and {@code CommandsAndRoutesTest} each compare the code with a
  *     {@code Ledger}, a list to which lines are only added.
  * <li>{@code GoldenFolderTest} and {@code ExchangesTest} replay recorded {@code Exchange}s against real nodes.
+ * <li>Each golden folder is also raised to today's level, and restarted.
  * <li>{@code GoldenMachineTest} opens the folder of an embedded node with a user's state machine.
  * <li>{@code GoldenQuarantineTest} opens the folders of three nodes, one of which has a quarantined replica.
- * <li>{@code GoldenContentsTest} proves that a folder has the records of its level. {@code GoldenBackupTest} restores its quotas.
+ * <li>{@code GoldenContentsTest} proves that a folder has the records of its level. {@code GoldenBackupTest} restores its backups.
  * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of a release.
  * <li>{@code Recorder} creates the files of a level once, and {@code ReleasedFilesTest} keeps them unchanged.
  * </ul>
  *
  * <p>Each line of a ledger begins with the level that introduced it, and may be deleted until that level is released.
  * {@code formats.txt} has each encoded record, case, enum constant and Kryo id, the hand-written formats, and the effects
- * of a sample log. {@code commands.txt} has each route, command, option and default. To add a class to {@code api.txt},
+ * of a sample log. {@code RetiredTypes} explains how a message leaves it.
+ * {@code commands.txt} has each route, command, option and default. To add a class to {@code api.txt},
  * name it in {@code OfferedClasses}, or import it in an example. Unlike japicmp's comparison of jars, a list also works in
  * a source archive, and a review shows each new promise as a line.
  *
