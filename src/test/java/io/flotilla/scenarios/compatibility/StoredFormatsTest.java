@@ -44,11 +44,12 @@ class StoredFormatsTest {
       today.put(subject, Format.writtenBy(subject, () -> "'" + text.get(null) + "'"));
     }
 
+    List<Line> promised = RetiredTypes.linesInForce(ledger, today.keySet());
     // A changed record also spoils the samples of all types that contain it. Their failures would hide the cause.
-    List<Line> gone = ledger.lines().stream().filter(line -> !today.containsKey(line.subject())).toList();
+    List<Line> gone = promised.stream().filter(line -> !today.containsKey(line.subject())).toList();
     gone.forEach(line -> ledger.broken(line, successor(line, today.keySet(), ledger), advice(line)));
     if (gone.isEmpty()) {
-      ledger.lines().forEach(line -> checkSample(line, today.get(line.subject()), ledger));
+      promised.forEach(line -> checkSample(line, today.get(line.subject()), ledger));
       encoded.types().forEach(type -> checkLevel(type, ledger));
     }
 
@@ -113,8 +114,8 @@ class StoredFormatsTest {
           + NEW_CASE + " " + MORE_STATE;
       case "case" -> "The name of a released case is stored, so keep the case and its name. " + NEW_CASE;
       case "constant" -> "Keep the name and the position of a released constant. Add a new constant at the end.";
-      case "kryo", "serializer" -> "A released id keeps its class and its bytes. For a new actor message, append a new "
-          + "class to its Kryo module, because ids are positions.";
+      case "kryo", "serializer" -> "A released id keeps its class and its bytes. Give a new actor message a new class and a "
+          + "new id. To delete a message that is never stored, add the line '%d retired NAME'.".formatted(Levels.OPEN);
       case "section", "snapshot" -> "Released tags and snapshots never change. " + MORE_STATE;
       case "replay" -> "Old logs are replayed, so an old command must keep its effect. Make another effect, even a fix, "
           + "depend on the group's level. " + MORE_STATE;

@@ -1,5 +1,7 @@
 package io.flotilla.raft.wire;
 
+import static java.util.Map.entry;
+
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
@@ -23,6 +25,7 @@ import io.flotilla.raft.actor.SizedStatus;
 import io.flotilla.raft.actor.SnapshotHeader;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -34,16 +37,46 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 public final class RaftKryo implements KryoModule {
   private static final List<Request.ReadMode> READ_MODES = List.of(Request.ReadMode.values());
 
-  private final KryoModule others = new RecordModule(220, RaftMessage.PreVote.class, RaftMessage.PreVoteGranted.class,
-      RaftMessage.PreVoteRefused.class, RaftMessage.RequestVote.class, RaftMessage.VoteGranted.class, RaftMessage.VoteRefused.class,
-      RaftMessage.AppendRefused.class, RaftMessage.InstallSnapshot.class, RaftMessage.SnapshotChunkAccepted.class, RaftMessage.TimeoutNow.class,
-      LogEntry.NoOp.class, LogEntry.Reconfiguration.class, Request.AskWhetherLeader.class, Reply.Leads.class, Reply.NotLeader.class,
-      Reply.Overloaded.class, Reply.DisksFull.class, Reply.TooLarge.class, Reply.Failed.class, Reply.OutcomeUnknown.class, Reply.NotYet.class,
-      RaftPeer.ChangeMembership.class, RaftPeer.TransferLeadership.class, RaftPeer.GetStatus.class, ReplicaStatus.class,
-      ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
-      RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
-      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class, RaftPeer.DeclareLost.class,
-      RaftMessage.AskCommitNotices.class, Request.AnswerEarly.class) {};
+  private final KryoModule others = new RecordModule(Map.ofEntries(
+      entry(220, RaftMessage.PreVote.class),
+      entry(221, RaftMessage.PreVoteGranted.class),
+      entry(222, RaftMessage.PreVoteRefused.class),
+      entry(223, RaftMessage.RequestVote.class),
+      entry(224, RaftMessage.VoteGranted.class),
+      entry(225, RaftMessage.VoteRefused.class),
+      entry(226, RaftMessage.AppendRefused.class),
+      entry(227, RaftMessage.InstallSnapshot.class),
+      entry(228, RaftMessage.SnapshotChunkAccepted.class),
+      entry(229, RaftMessage.TimeoutNow.class),
+      entry(230, LogEntry.NoOp.class),
+      entry(231, LogEntry.Reconfiguration.class),
+      entry(232, Request.AskWhetherLeader.class),
+      entry(233, Reply.Leads.class),
+      entry(234, Reply.NotLeader.class),
+      entry(235, Reply.Overloaded.class),
+      entry(236, Reply.DisksFull.class),
+      entry(237, Reply.TooLarge.class),
+      entry(238, Reply.Failed.class),
+      entry(239, Reply.OutcomeUnknown.class),
+      entry(240, Reply.NotYet.class),
+      entry(241, RaftPeer.ChangeMembership.class),
+      entry(242, RaftPeer.TransferLeadership.class),
+      entry(243, RaftPeer.GetStatus.class),
+      entry(244, ReplicaStatus.class),
+      entry(245, ChangeOutcome.Done.class),
+      entry(246, ChangeOutcome.NotLeader.class),
+      entry(247, ChangeOutcome.Rejected.class),
+      entry(248, ChangeOutcome.OutcomeUnknown.class),
+      entry(249, RaftLogEvent.Bootstrapped.class),
+      entry(250, RaftLogEvent.PrefixDropped.class),
+      entry(251, RaftLogEvent.SnapshotInstalled.class),
+      entry(252, SnapshotHeader.class),
+      entry(253, Pulses.Pulse.class),
+      entry(254, RaftPeer.GetSizedStatus.class),
+      entry(255, SizedStatus.class),
+      entry(256, RaftPeer.DeclareLost.class),
+      entry(257, RaftMessage.AskCommitNotices.class),
+      entry(258, Request.AnswerEarly.class))) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {

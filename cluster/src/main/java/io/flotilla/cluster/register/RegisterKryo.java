@@ -1,10 +1,16 @@
 package io.flotilla.cluster.register;
 
-import io.flotilla.persistence.kryo.RecordModule;
+import static java.util.Map.entry;
 
-/** Registers the acceptors' messages and events. Their serialization ids start at 700. */
+import io.flotilla.persistence.kryo.RecordModule;
+import java.util.Map;
+
+/** Registers the acceptors' messages and events. */
 public final class RegisterKryo extends RecordModule {
   public RegisterKryo() {
-    super(700, AcceptorProtocol.Ask.class, AcceptorProtocol.Reply.class, AcceptorChange.Batch.class);
+    super(Map.ofEntries(
+        entry(700, AcceptorProtocol.Ask.class),
+        entry(701, AcceptorProtocol.Reply.class),
+        entry(702, AcceptorChange.Batch.class)));
   }
 }

@@ -1,10 +1,16 @@
 package io.flotilla.kv.client;
 
-import io.flotilla.persistence.kryo.RecordModule;
+import static java.util.Map.entry;
 
-/** Registers the messages of {@link ForwardProtocol}. Their serialization ids start at 800. */
+import io.flotilla.persistence.kryo.RecordModule;
+import java.util.Map;
+
+/** Registers the messages of {@link ForwardProtocol}. */
 public final class ForwardKryo extends RecordModule {
   public ForwardKryo() {
-    super(800, ForwardProtocol.Coordinate.class, ForwardProtocol.Ping.class, ForwardProtocol.Outcome.class);
+    super(Map.ofEntries(
+        entry(800, ForwardProtocol.Coordinate.class),
+        entry(801, ForwardProtocol.Ping.class),
+        entry(802, ForwardProtocol.Outcome.class)));
   }
 }

@@ -1,13 +1,17 @@
 package io.flotilla.persistence.kryo;
 
+import static java.util.stream.Collectors.toMap;
+
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.Serializer;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.TextForm;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -15,30 +19,25 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** Registers records, encoded by {@link RecordCodec}. They may contain references to actors. */
 public abstract class RecordModule implements KryoModule {
-  private final int firstId;
-  private final Class<?>[] types;
-  private Map<Class<?>, Serializer<?>> serializers;
+  private final Map<Integer, Class<?>> typesById;
+  private final Map<Class<?>, Serializer<?>> serializers = new HashMap<>();
 
-  /** Gives consecutive ids to the types, beginning with {@code firstId}. */
+  /** Gives each type its id. Deleting a type changes no other id. */
+  protected RecordModule(Map<Integer, Class<?>> typesById) {
+    this.typesById = new TreeMap<>(typesById);
+  }
+
+  /** Gives consecutive ids to the types, beginning with {@code firstId}. So only append types, and never delete one. */
   protected RecordModule(int firstId, Class<?>... types) {
-    this.firstId = firstId;
-    this.types = types;
+    this(IntStream.range(0, types.length).boxed().collect(toMap(position -> firstId + position, position -> types[position])));
   }
 
   @Override
   public final synchronized void register(Kryo kryo, ExtendedActorSystem system) {
-    if (serializers == null) {
-      ActorRefResolver resolver = ActorRefResolver.get(Adapter.toTyped(system));
-      TextForm<?> refs = new TextForm<>(ActorRef.class, ref -> resolver.toSerializationFormat((ActorRef<?>) ref), resolver::resolveActorRef);
-      serializers = new LinkedHashMap<>();
-      for (Class<?> type : types) {
-        serializers.put(type, serializer(RecordCodec.of(type, refs)));
-      }
-    }
-    int id = firstId;
-    for (Map.Entry<Class<?>, Serializer<?>> entry : serializers.entrySet()) {
-      kryo.register(entry.getKey(), entry.getValue(), id++);
-    }
+    ActorRefResolver resolver = ActorRefResolver.get(Adapter.toTyped(system));
+    TextForm<?> refs = new TextForm<>(ActorRef.class, ref -> resolver.toSerializationFormat((ActorRef<?>) ref), resolver::resolveActorRef);
+    typesById.forEach((id, type) ->
+        kryo.register(type, serializers.computeIfAbsent(type, _ -> serializer(RecordCodec.of(type, refs))), id));
   }
 
   private static <T> Serializer<T> serializer(RecordCodec<T> codec) {

@@ -1,11 +1,17 @@
 package io.flotilla.zookeeper;
 
-import io.flotilla.persistence.kryo.RecordModule;
+import static java.util.Map.entry;
 
-/** Registers the messages that the service sends between nodes, with ids from 600. */
+import io.flotilla.persistence.kryo.RecordModule;
+import java.util.Map;
+
+/** Registers the messages that the service sends between nodes. */
 public final class ZooKeeperKryo extends RecordModule {
   public ZooKeeperKryo() {
-    super(600, PortDirectory.GetPort.class, PortDirectory.OfNode.class,
-        SessionDirectory.FindClients.class, SessionDirectory.FoundClients.class);
+    super(Map.ofEntries(
+        entry(600, PortDirectory.GetPort.class),
+        entry(601, PortDirectory.OfNode.class),
+        entry(602, SessionDirectory.FindClients.class),
+        entry(603, SessionDirectory.FoundClients.class)));
   }
 }
