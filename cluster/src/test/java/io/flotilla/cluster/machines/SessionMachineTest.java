@@ -208,6 +208,19 @@ class SessionMachineTest {
     assertThat(leader.commandCheck().refusalOf(raise(generation, version)).isEmpty()).isEqualTo(isAppended);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, false, false", "3, true, false", "4, true, false", "5, true, true"})
+  void guardsNeedLevel3AndAMinimumVersionNeedsLevel5(int level, boolean takesGuards, boolean takesVersion) {
+    SessionMachine leader = withCode(1);
+    leader.useLevel(level);
+    MachineCommand.Stamped stamped = new MachineCommand.Stamped(SESSION, 0, 0, new byte[0]);
+    List<MachineCommand> commands =
+        List.of(new MachineCommand.Guarded(7, 700, stamped), new MachineCommand.Versioned(1, MachineCommand.CODEC.encode(stamped)));
+
+    assertThat(commands).map(command -> leader.commandCheck().refusalOf(MachineCommand.CODEC.encode(command)).isEmpty())
+        .containsExactly(takesGuards, takesVersion);
+  }
+
   @Test
   void aLateOrRepeatedRaiseChangesNothing() {
     SessionMachine replica = withCode(3);

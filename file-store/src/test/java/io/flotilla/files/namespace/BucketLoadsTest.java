@@ -65,6 +65,15 @@ class BucketLoadsTest {
     assertThat(NamespaceDriver.refusalIn(namespace.execute(PUT))).isEmpty();
   }
 
+  @Test
+  void inALogOfLevelSevenALateLoadCreatesItsBucket() {
+    namespace.useLevel(7);
+
+    namespace.execute(load(1, 2, true));
+
+    assertThat(((NamespaceReply.Summary) namespace.ask(new NamespaceQuery.Summarize())).buckets()).isEqualTo(2);
+  }
+
   private static NamespaceCommand load(int from, int to, boolean isLast) {
     return new NamespaceCommand.LoadVersions(BACKUP, new SavedRecord.SavedBucket(COPY, "b", 0, List.of()), from,
         IntStream.range(from, to).mapToObj(BucketLoadsTest::version).toList(), isLast, 1, 10);

@@ -29,7 +29,7 @@ class UndecodableCommandsTest {
 
   @Test
   void atAHigherLevelTheLeaderRefusesTheCommandAndTheEntryStopsTheReplica() {
-    store.machine.useLevel(Level.HIGHEST);
+    store.machine.useLevel(2);
 
     assertThat(store.machine.commandCheck().refusalOf(UNKNOWN).map(Machine::decoded)).containsInstanceOf(KvReply.Invalid.class);
     assertThatThrownBy(() -> store.applyRaw(UNKNOWN)).isInstanceOf(UnknownEntryException.class).hasMessageContaining("there is no KvCommand Later");

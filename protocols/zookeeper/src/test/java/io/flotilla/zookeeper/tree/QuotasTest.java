@@ -2,21 +2,29 @@ package io.flotilla.zookeeper.tree;
 
 import static io.flotilla.zookeeper.tree.TreeDriver.createZnode;
 import static io.flotilla.zookeeper.tree.TreeDriver.operation;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.zookeeper.wire.Bodies;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class QuotasTest {
   private static final String QUOTA = "/zookeeper/quota/a";
@@ -51,6 +59,23 @@ class QuotasTest {
     assertThat(writeWithinQuotas(createZnode("/a/2", 0), createZnode("/a/3", 0), createZnode("/b", 0)))
         .containsExactly(ErrorCode.OK, ErrorCode.QUOTA_EXCEEDED, ErrorCode.OK);
     assertThat(tree.write(session, createZnode("/a/3", 0))).containsExactly(ErrorCode.OK);
+  }
+
+  /** Old logs are replayed, so below the level a write leaves the stored use alone. */
+  @ParameterizedTest
+  @CsvSource({"5, false, ''", "5, true, ''", "6, false, 'count=2,bytes=0'", "6, true, 'count=2,bytes=0'"})
+  void fromLevel6OnTheTreeKeepsTheUse(int level, boolean restarts, String use) throws IOException {
+    String stats = QUOTA + "/zookeeper_stats";
+    tree.write(session, createZnode("/a", 0), createZnode(QUOTA, 0), createZnode(QUOTA + "/zookeeper_limits", 0), createZnode(stats, 0));
+    tree.machine.useLevel(level);
+    if (restarts) {
+      tree.machine.restore(new ByteArrayInputStream(tree.snapshot()));
+    }
+
+    tree.write(session, createZnode("/a/1", 0));
+
+    String state = new String(tree.snapshot(), ISO_8859_1);
+    assertThat(Pattern.compile("count=\\d,bytes=\\d").matcher(state).results().map(MatchResult::group).collect(joining())).isEqualTo(use);
   }
 
   @Test
