@@ -8,6 +8,7 @@ import io.flotilla.cluster.register.RegisterLimits;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.Debugger;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.IOException;
 import java.net.URLEncoder;

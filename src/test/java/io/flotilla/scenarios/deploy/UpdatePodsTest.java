@@ -2,6 +2,7 @@ package io.flotilla.scenarios.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.codec.Level;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Program;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster from the manifest of 1.3.0 to today's, with two mistakes on the way. Then one disk fills. */
+/** Upgrades a cluster from the manifest of 1.5.0 to today's, with two mistakes on the way. Then one disk fills. */
 @Tag("slow")
 @Tag("deploy")
 class UpdatePodsTest {
@@ -24,7 +25,7 @@ class UpdatePodsTest {
   void itUpgradesAClusterAndRepairsFailedRollouts(@TempDir Path folder) throws Exception {
     try (Sandbox started = new Sandbox(folder)) {
       sandbox = started;
-      buildImages(Release.ofLevel(5));
+      buildImages(Release.ofLevel(7));
       sandbox.run("\"$SCRIPTS/kubernetes.sh\"\n" + Manual.blockWith("/CN=my-ca") + Manual.blockWith("create namespace"));
       installWithAWrongImageFirst();
       Load load = Load.start(sandbox);
@@ -35,7 +36,7 @@ class UpdatePodsTest {
       assertThat(output).containsSubsequence("replacing flotilla-0, which does not work", "replacing flotilla-1\n", "replacing flotilla-2\n",
           "All 3 pods are up to date and ready.");
       assertThat(sandbox.log("stops").lines()).hasSize(3).allMatch(stop -> stop.endsWith(" status=143 down="));
-      sandbox.run("fl upgrade finish\nfl quota set needs-level-6/ --keys 1");
+      assertThat(sandbox.run("fl upgrade finish")).contains("The cluster is at level " + Level.HIGHEST);
       load.stop();
       load.assertThatNothingIsLostIn("shop");
       assertThat(sandbox.run("kubectl get --raw '/api/v1/namespaces/shop/pods/https:flotilla-0:8080/proxy/readyz' --request-timeout=20s")).contains("ready");
@@ -54,12 +55,12 @@ class UpdatePodsTest {
         cp "$release"/{application.conf,node/jvm/node.options,cli/jvm/*.options} conf
         (IFS=: node='%s' commands='%s'; cp "$release/node/jvm/start-node" $node lib; cp $commands lib/cli)
         """.formatted(old.home(), old.classPath(Program.NODE), old.classPath(Program.COMMAND)));
-    sandbox.buildImage("old", "registry.invalid/flotilla:1.3.0");
+    sandbox.buildImage("old", "registry.invalid/flotilla:1.5.0");
   }
 
   private void installWithAWrongImageFirst() throws IOException, InterruptedException {
     sandbox.run("""
-        sed s/flotilla:1.3.0/flotila:1.3.0/ old/deploy/kubernetes.yml | kubectl -n shop apply -f -
+        sed s/flotilla:1.5.0/flotila:1.5.0/ old/deploy/kubernetes.yml | kubectl -n shop apply -f -
         kubectl -n shop wait --for='jsonpath={.status.replicas}=3' statefulset/flotilla --timeout=5m
         disk="$SANDBOX/claim-$(kubectl -n shop get pvc data-flotilla-2 -o 'jsonpath={.metadata.uid}')"
         mkdir -p "$disk" && mount -t tmpfs -o size=1g tmpfs "$disk" && ln -s "$disk" small-disk

@@ -64,7 +64,6 @@ class OneLargeNodeTest {
 
     node.startAfter(SMALL_HEAP, "n1", config);
     node.awaitReady();
-    assertThat(folder.resolve("n1/rocksdb/records")).as("below level 2").doesNotExist();
     Cli.until(result -> result.status() == 0, folder, "upgrade", "finish", "--endpoint", node.url(), "--data", node.data());
     MEBIBYTES.write(node, oldKeys, keys);
     node.kill();

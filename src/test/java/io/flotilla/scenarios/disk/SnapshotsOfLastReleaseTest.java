@@ -1,7 +1,5 @@
 package io.flotilla.scenarios.disk;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
@@ -13,10 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Until an upgrade is finished, a node can go back to release 1.0.0. That release knows neither our checksums nor the mark. */
+/** Until an upgrade is finished, a node can go back to the last release, also with records on disk. */
 @Tag("slow")
 @Tag("release")
-class SnapshotsOfLevelTwoTest {
+class SnapshotsOfLastReleaseTest {
   private static final Numbered VALUES = new Numbered(40_000);
   private static final int KEYS_PER_RUN = 80;
 
@@ -25,7 +23,7 @@ class SnapshotsOfLevelTwoTest {
 
   @Test
   void bothVersionsOpenTheRecordsThatTheOtherHasSpilled() throws IOException, InterruptedException {
-    Release release = Release.ofLevel(2);
+    Release release = Release.ofLevel(7);
     try (NodeProcess node = new NodeProcess(folder, "n1", LocalCluster.freePorts(2))) {
       String config = "flotilla { cluster.groups = 1, kv.records-in-memory = 1 MiB }\n" + NodeProcess.listed("initial-nodes", List.of(node));
       node.start(release, "n1", config);
@@ -42,7 +40,6 @@ class SnapshotsOfLevelTwoTest {
         VALUES.check(node, 0, (run + 1) * KEYS_PER_RUN);
         node.kill();
       }
-      assertThat(folder.resolve("n1/rocksdb/records/snapshots")).isDirectoryRecursivelyContaining("glob:**/CHECKSUMS");
     }
   }
 }
