@@ -23,7 +23,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-support</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>

@@ -22,7 +22,9 @@
     <kryo.version>5.7.1</kryo.version>
     <!-- Released versions, with RocksDB 10.10, must read its files until an upgrade is finished. RollingUpgradeTest checks that. -->
     <rocksdb.version>11.14.0</rocksdb.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only libraries of the tests use Jackson 2. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <micrometer.version>1.18.1</micrometer.version>
     <selenium.version>4.55.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -133,8 +135,12 @@
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId>
+        <groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version><type>pom</type><scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version><type>pom</type><scope>import</scope>
       </dependency>
       <!-- Nodes serve only the text format. The one for Protobuf has 2 MB. -->
       <dependency>

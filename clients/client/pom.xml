@@ -22,7 +22,7 @@
 
   <dependencies>
     <!-- Optional, because the jar contains a copy. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><optional>true</optional></dependency>
   </dependencies>
 
   <build>
@@ -44,11 +44,11 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <relocations>
-                <relocation><pattern>com.fasterxml.jackson.core</pattern><shadedPattern>shaded.io.flotilla.jackson</shadedPattern></relocation>
+                <relocation><pattern>tools.jackson.core</pattern><shadedPattern>shaded.io.flotilla.jackson</shadedPattern></relocation>
               </relocations>
               <filters>
                 <filter>
-                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <artifact>tools.jackson.core:jackson-core</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -78,7 +78,7 @@ record AccessScreenTour(Browser browser, LocalCluster cluster) {
     browser.press("Remove");
     browser.press("Remove the user");
     browser.awaitClosed();
-    assertThat(cluster.expect(200, "GET", "/v1/access", "").findValuesAsText("name")).doesNotContain("web");
+    assertThat(cluster.expect(200, "GET", "/v1/access", "").findValuesAsString("name")).doesNotContain("web");
   }
 
   private String sessionOf(String token) throws IOException {

@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests the administration of a cluster while clients use it. All tests share one cluster. It takes snapshots very often, so that new and returning
@@ -127,7 +127,7 @@ class AdministrationTest {
     try (Traffic traffic = Traffic.start("shards", cluster::urls)) {
       cluster.expect(201, "POST", "/v1/groups", "{'id':'g2','replicas':['n1','n2','n3']}");
       cluster.expect(200, "POST", "/v1/shards/s1/split", "{'at':'shards-shared-5'}");
-      String shard = shardOf("shards-shared-7").path("id").asText();
+      String shard = shardOf("shards-shared-7").path("id").asString();
       cluster.complete("n1", "POST", "/v1/shards/%s/move".formatted(shard), "{'group':'g2'}");
       traffic.awaitProgress();
       String leader = cluster.leader("g2");

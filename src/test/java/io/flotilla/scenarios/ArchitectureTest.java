@@ -127,7 +127,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule THE_THIN_CLIENT_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("io.flotilla.client..")
       .should().dependOnClassesThat().resideOutsideOfPackages("io.flotilla.client..", "java..", "javax.net..",
-          "com.fasterxml.jackson.core..", "shaded.io.flotilla..");
+          "tools.jackson.core..", "shaded.io.flotilla..");
 
   @ArchTest
   static final ArchRule THE_HTTP_SERVER_KNOWS_NO_ROUTES = noClasses().that().resideInAPackage("io.flotilla.http.server")

@@ -2,8 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.junit.FlotillaTest;
 import io.flotilla.junit.TestCluster;
 import io.flotilla.scenarios.cluster.Cli;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Uses the installed archive. These are the tests that run the whole launcher. */
 class ArchiveTest {
@@ -208,11 +208,11 @@ class ArchiveTest {
   private ProcessHandle leaderOfG1() throws Exception {
     JsonNode status = new ObjectMapper().readTree(succeed(WITH_CACHE + "./flotilla status --json"));
     JsonNode group = withId(status.path("groups"), "g1");
-    return ProcessHandle.of(withId(status.path("nodes"), group.path("leader").asText()).path("pid").asLong()).orElseThrow();
+    return ProcessHandle.of(withId(status.path("nodes"), group.path("leader").asString()).path("pid").asLong()).orElseThrow();
   }
 
   private static JsonNode withId(JsonNode list, String id) {
-    return list.valueStream().filter(item -> item.path("id").asText().equals(id)).findFirst().orElseThrow();
+    return list.valueStream().filter(item -> item.path("id").asString().equals(id)).findFirst().orElseThrow();
   }
 
   private String succeed(String script) throws IOException, InterruptedException {

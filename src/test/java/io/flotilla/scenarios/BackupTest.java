@@ -2,8 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.KeyLines;
 import io.flotilla.kv.SavedKey;
@@ -33,6 +31,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A store goes from one node to 16 groups on five nodes, is saved there while nodes die, and goes back to one node. */
 @Tag("slow")
@@ -59,7 +59,7 @@ class BackupTest {
     try (LocalCluster large = LocalCluster.start(folder.resolve("large"), 5, "--groups=" + GROUPS, LocalCluster.PATIENT)) {
       refuseADamagedFile(large);
       assertThat(backup(large, "restore", "first.gz").err()).contains("tokens are left out");
-      assertThat(large.expect(200, "GET", "/v1/shards", "").findValuesAsText("group").stream().distinct()).hasSize(GROUPS);
+      assertThat(large.expect(200, "GET", "/v1/shards", "").findValuesAsString("group").stream().distinct()).hasSize(GROUPS);
       refuseFormerClients(large, former);
       assertThat(run(large, "restore", "first.gz").err()).contains("already been restored");
       saveDuringFailures(large);
@@ -83,8 +83,8 @@ class BackupTest {
     cluster.complete("n1", "PUT", "/v1/access/shop", "{'write':['key/']}");
     cluster.expect(201, "POST", "/v1/access/shop/tokens", "{}");
     return new Former(cluster.expect(200, "POST", LOCK, "{'ttl':'1h'}").path("token").asLong(),
-        cluster.expect(200, "GET", "/v1/watch?prefix=key/&wait=0s", "").path("next").asText(),
-        cluster.expect(200, "PUT", "/v1/kv/leased?ttl=1h", "1").path("lease").asText());
+        cluster.expect(200, "GET", "/v1/watch?prefix=key/&wait=0s", "").path("next").asString(),
+        cluster.expect(200, "PUT", "/v1/kv/leased?ttl=1h", "1").path("lease").asString());
   }
 
   private void refuseADamagedFile(LocalCluster cluster) throws IOException, InterruptedException {
@@ -105,7 +105,7 @@ class BackupTest {
     cluster.expect(404, "POST", "/v1/leases/" + former.lease() + "/keepalive", "");
     cluster.expect(200, "GET", "/v1/kv/leased", "");
     JsonNode shop = cluster.expect(200, "GET", "/v1/access", "").at("/names/0");
-    assertThat(shop.path("name").asText()).isEqualTo("shop");
+    assertThat(shop.path("name").asString()).isEqualTo("shop");
     assertThat(shop.path("tokens")).isEmpty();
   }
 
@@ -141,7 +141,7 @@ class BackupTest {
     ThreadLocalRandom random = ThreadLocalRandom.current();
     Await.until("a shard has moved", () -> {
       String shard = new ObjectMapper().readTree(cluster.get(node, "/v1/shards?key=key/%02d".formatted(random.nextInt(100))).body())
-          .at("/shards/0/id").asText();
+          .at("/shards/0/id").asString();
       return cluster.sendJson(node, "POST", "/v1/shards/" + shard + "/move",
           "{\"group\":\"g%d\"}".formatted(1 + random.nextInt(GROUPS)))
           .statusCode() == 200;
@@ -167,7 +167,7 @@ class BackupTest {
             .formatted(file.path("sha256"), file.path("time"), file.path("revision"), keys.size(), valueBytes, bytes);
     assertThat(cluster.expect(409, "POST", "/v1/restore", begin.apply(1, 1L << 48)).toString()).contains("which has room for");
     assertThat(cluster.expect(409, "POST", "/v1/restore", begin.apply(1 << 30, 1L)).toString()).contains("max-value-size");
-    String fromTheFuture = begin.apply(1, 1L).replace(file.path("time").asText(), "2999-01-01T00:00:00Z");
+    String fromTheFuture = begin.apply(1, 1L).replace(file.path("time").asString(), "2999-01-01T00:00:00Z");
     assertThat(cluster.expect(409, "POST", "/v1/restore", fromTheFuture).toString()).contains("clock");
 
     String continueOnly = "/v1/restore?continue-only=true";
@@ -178,7 +178,7 @@ class BackupTest {
     cluster.kill("n1");
     cluster.restart("n1");
     cluster.awaitReady(cluster.ids());
-    assertThat(run(cluster, "restore", "first.gz").err()).contains("another backup", file.path("sha256").asText());
+    assertThat(run(cluster, "restore", "first.gz").err()).contains("another backup", file.path("sha256").asString());
     assertThat(backup(cluster, "restore", "large.gz").err()).contains("Continuing after 1 key.");
   }
 

@@ -2,8 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.batch.JobJar;
 import io.flotilla.scenarios.batch.JobRun;
 import io.flotilla.scenarios.cluster.Await;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests faulty jobs and input. The error must name the job or the place in the input, and the node must continue to run. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,8 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the commands. All tests share one cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -93,7 +93,7 @@ class CommandLineTest {
   private Map<String, Long> pids() throws IOException {
     Map<String, Long> pids = new HashMap<>();
     for (JsonNode node : new ObjectMapper().readTree(cluster.folder().resolve("nodes.json").toFile())) {
-      pids.put(node.path("id").asText(), node.path("pid").asLong());
+      pids.put(node.path("id").asString(), node.path("pid").asLong());
     }
     return pids;
   }

@@ -52,7 +52,7 @@ class ConsistencyCheckTest {
       awaitCommand("status", 0, List.of("The last check of g1 has failed: n3 does not answer."));
 
       EqualReplicas.assertAt(nodes, "n3");
-      assertThat(nodes.expect(200, "GET", "/v1/checks", "").findValuesAsText("group")).isEqualTo(GROUPS);
+      assertThat(nodes.expect(200, "GET", "/v1/checks", "").findValuesAsString("group")).isEqualTo(GROUPS);
     }
   }
 

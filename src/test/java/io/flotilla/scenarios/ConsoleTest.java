@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -34,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
 
 /** The console in a real browser, on real nodes with access control. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -339,7 +339,7 @@ class ConsoleTest {
     browser.check("shards");
     // On a busy machine, the cluster may cancel a move.
     Await.until("the shard has moved", () -> cluster.sendJson("n1", "POST",
-        "/v1/shards/%s/move".formatted(cluster.expect(200, "GET", "/v1/shards", "").at("/shards/1/id").asText()), "{\"group\":\"g2\"}").statusCode() == 200);
+        "/v1/shards/%s/move".formatted(cluster.expect(200, "GET", "/v1/shards", "").at("/shards/1/id").asString()), "{\"group\":\"g2\"}").statusCode() == 200);
 
     cluster.expect(202, "POST", "/v1/mapreduce/jobs", "{'job':'wordcount','input':['kv:texts/'],'output':'kv:counts/'}");
     browser.awaitText("g1 g2 done");
@@ -377,9 +377,9 @@ class ConsoleTest {
     cluster.expect(200, "PUT", "/v1/access/bob", "{'read':['w']}");
     JsonNode token = cluster.expect(201, "POST", "/v1/access/bob/tokens", "");
     URLConnection watch = cluster.url("n1").resolve("/v1/watch?key=w").toURL().openConnection();
-    watch.setRequestProperty("Authorization", "Bearer " + token.path("token").asText());
+    watch.setRequestProperty("Authorization", "Bearer " + token.path("token").asString());
     try (InputStream events = watch.getInputStream()) {
-      assertThat(Cli.run(folder, "access", "revoke", token.path("id").asText()).out()).contains("of bob is revoked");
+      assertThat(Cli.run(folder, "access", "revoke", token.path("id").asString()).out()).contains("of bob is revoked");
       cluster.expect(200, "PUT", "/v1/kv/w", "secret");
 
       assertThat(events).asString(StandardCharsets.UTF_8).doesNotContain("event: change");
@@ -416,7 +416,7 @@ class ConsoleTest {
   void aUserSeesOnlyWhatItMayUse() throws IOException {
     cluster.expect(200, "PUT", "/v1/access/shop", "{'read':['config/'],'write':['orders/']}");
     cluster.expect(200, "PUT", "/v1/kv/config%2Fshop", "open");
-    changeUser("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asText());
+    changeUser("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asString());
     try {
       assertThat(browser.textOf("nav a")).isEqualTo("Overview Keys Registers Locks Quotas Theatre");
       browser.press("Keys");

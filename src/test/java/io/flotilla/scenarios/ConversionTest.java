@@ -2,9 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.EqualReplicas;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -18,6 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a cluster that c516f53 has written, starts it, and compares its answers with those of c516f53. */
 @Tag("slow")
@@ -70,7 +70,7 @@ class ConversionTest {
     do {
       JsonNode page = cluster.expect(200, "GET", "/v1/kv?cursor=" + cursor, "");
       page.required("items").forEach(item -> items.add(((ObjectNode) item).retain("key", "value", "version", "revision")));
-      cursor = page.path("cursor").asText("");
+      cursor = page.path("cursor").asString("");
     } while (!cursor.isEmpty());
     return items.build().toList();
   }

@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Leases, locks and watches on real nodes, through HTTP, the command line and the Java client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -63,16 +63,16 @@ class CoordinationTest {
   @Test
   void aLockGoesToTheNextLeaseAndRefusesTheOldToken() throws IOException {
     JsonNode first = call(200, "POST", "/v1/locks/queue", "{'ttl':'1h'}");
-    String second = call(201, "POST", "/v1/leases", "{'key':'queue','ttl':'1h'}").path("lease").asText();
+    String second = call(201, "POST", "/v1/leases", "{'key':'queue','ttl':'1h'}").path("lease").asString();
     call(409, "DELETE", "/v1/locks/queue?lease=" + second, "");
     call(409, "POST", "/v1/locks/queue", "{'lease':'%s','queue':false}".formatted(second));
     call(409, "POST", "/v1/locks/queue", "{'lease':'%s','permits':2}".formatted(second));
     call(202, "POST", "/v1/locks/queue?wait=100ms", "{'lease':'%s'}".formatted(second));
-    assertThat(call(200, "GET", "/v1/locks?prefix=que", "").at("/items/0/queue/0/lease").asText()).isEqualTo(second);
+    assertThat(call(200, "GET", "/v1/locks?prefix=que", "").at("/items/0/queue/0/lease").asString()).isEqualTo(second);
     String guarded = "{'if':[{'lock':'queue','token':%s}],'then':[{'op':'delete','key':'a'}]}".formatted(first.path("token"));
     call(200, "POST", "/v1/batch", guarded);
-    call(200, "DELETE", "/v1/leases/" + first.path("lease").asText(), "");
-    call(404, "POST", "/v1/leases/" + first.path("lease").asText() + "/keepalive", "");
+    call(200, "DELETE", "/v1/leases/" + first.path("lease").asString(), "");
+    call(404, "POST", "/v1/leases/" + first.path("lease").asString() + "/keepalive", "");
     call(412, "POST", "/v1/batch", guarded);
     assertThat(call(200, "GET", "/v1/locks/queue", "").at("/holders/0/token").asLong()).isGreaterThan(first.path("token").asLong());
   }
@@ -80,7 +80,7 @@ class CoordinationTest {
   @Test
   void anIdOutsideTheHistoryIsRefused() throws IOException {
     String watch = "/v1/watch?key=large&wait=0s";
-    String id = call(200, "GET", watch, "").path("next").asText();
+    String id = call(200, "GET", watch, "").path("next").asString();
     call(200, "PUT", "/v1/kv/large", "x".repeat(100_000));
     call(200, "DELETE", "/v1/kv/large", "");
     assertThat(call(410, "GET", watch + "&after=" + id, "").path("oldest").asLong()).isPositive();
@@ -91,7 +91,7 @@ class CoordinationTest {
   @Test
   void afterARestoreTokensAndIdsDoNotRepeat(@TempDir Path folder) throws IOException, InterruptedException {
     String watch = "/v1/watch?key=restored&wait=0s";
-    String id = call(200, "GET", watch, "").path("next").asText();
+    String id = call(200, "GET", watch, "").path("next").asString();
     long before = call(200, "POST", "/v1/locks/before", "{'ttl':'1s'}").path("token").asLong();
     assertThat(Cli.run(folder, "restored", "--data", cluster.folder().toString(), "--endpoint", cluster.url("n1").toString()).status()).isZero();
     assertThat(call(200, "POST", "/v1/locks/after", "{'ttl':'1s'}").path("token").asLong()).isGreaterThan(before + (1L << 32));
@@ -128,7 +128,7 @@ class CoordinationTest {
       lock.close();
       JsonNode holder = call(200, "GET", "/v1/locks/job", "").at("/holders/0");
       Await.until("the command runs", () -> Files.readString(output).contains("token " + holder.path("token")));
-      call(200, "DELETE", "/v1/leases/" + holder.path("lease").asText(), "");
+      call(200, "DELETE", "/v1/leases/" + holder.path("lease").asString(), "");
       assertThat(command.waitFor()).isEqualTo(1);
       assertThat(output).content().contains("the lock 'job' is lost");
     }

@@ -70,7 +70,7 @@ class CopiedClusterTest {
   }
 
   private static String addressesAt(NodeProcess node) throws IOException {
-    return node.json("GET", "/v1/cluster", "").path("nodes").findValuesAsText("address").toString();
+    return node.json("GET", "/v1/cluster", "").path("nodes").findValuesAsString("address").toString();
   }
 
   private static void copy(Path from, Path to) throws IOException {

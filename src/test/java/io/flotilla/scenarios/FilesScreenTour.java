@@ -185,8 +185,8 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
   private void refusesBadRequests() throws IOException {
     LocalCluster nodes = cluster.nodes();
     String upload = PHOTOS + "/uploads/%s?key=2027/empty"
-        .formatted(nodes.expect(200, "POST", PHOTOS + "/uploads?key=2027/empty", "").path("id").asText());
-    String part = nodes.expect(200, "PUT", upload + "&part=1", "bytes").path("etag").asText();
+        .formatted(nodes.expect(200, "POST", PHOTOS + "/uploads?key=2027/empty", "").path("id").asString());
+    String part = nodes.expect(200, "PUT", upload + "&part=1", "bytes").path("etag").asString();
     nodes.expect(412, "POST", upload, "{'parts':['%s']}".formatted(part));
     nodes.expect(400, "POST", upload, "{'parts':['wrong']}");
     nodes.expect(200, "DELETE", upload, "");
@@ -201,7 +201,7 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
       client.putBucketVersioning(request -> request.bucket("photos").versioningConfiguration(to -> to.status("Suspended")));
     }
     String object = PHOTOS + "/object?key=2027/empty";
-    String etag = cluster.nodes().expect(200, "GET", object, "").path("etag").asText();
+    String etag = cluster.nodes().expect(200, "GET", object, "").path("etag").asString();
     assertThat(cluster.nodes().expect(200, "DELETE", object + "&etag=" + etag, "").path("versionsKept")).hasToString("false");
   }
 }

@@ -124,7 +124,7 @@ class IdentityTest {
       second.start("second-n3", NodeProcess.listed("contacts", List.of(n1)));
 
       second.awaitRefusal("n3 of cluster %s already runs at %s".formatted(clusterId, n3.address()));
-      assertThat(n1.json("GET", "/v1/cluster", "").findValuesAsText("http")).contains(n3.url()).doesNotContain(second.url());
+      assertThat(n1.json("GET", "/v1/cluster", "").findValuesAsString("http")).contains(n3.url()).doesNotContain(second.url());
     }
   }
 
@@ -160,6 +160,6 @@ class IdentityTest {
   }
 
   private static String idOf(NodeProcess node) throws IOException {
-    return node.json("GET", "/v1/cluster", "").path("id").asText();
+    return node.json("GET", "/v1/cluster", "").path("id").asString();
   }
 }

@@ -3,7 +3,6 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.anagrams.Anagrams;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.batch.Books;
 import io.flotilla.scenarios.batch.Expected;
 import io.flotilla.scenarios.batch.JobJar;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the MapReduce scenarios of the course, with their ids, and jobs during node failures. The input consists of generated books. A worker is a
@@ -194,12 +194,12 @@ class MapReduceTest {
     JobRun run = submit(MapParallelism.class);
     run.await("a map task is done", job -> job.path("map").path("done").asInt() > 0);
     String coordinator = Await.value("the leader of meta coordinates",
-        () -> Optional.of(run.status().path("coordinator").asText()).filter(cluster.leader("meta")::equals));
+        () -> Optional.of(run.status().path("coordinator").asString()).filter(cluster.leader("meta")::equals));
     List<ProcessHandle> orphans = ProcessHandle.of(cluster.pid(coordinator)).orElseThrow().children().toList();
     cluster.kill(coordinator);
     JsonNode job = run.awaitSuccess();
     Await.until("the children of the dead node have ended as well", () -> orphans.stream().noneMatch(ProcessHandle::isAlive));
-    assertThat(job.path("coordinator").asText("")).isNotEqualTo(coordinator);
+    assertThat(job.path("coordinator").asString("")).isNotEqualTo(coordinator);
     assertThat(job.path("map").path("done").asInt()).isEqualTo(books.size());
   }
 

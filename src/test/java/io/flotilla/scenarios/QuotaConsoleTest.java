@@ -48,7 +48,7 @@ class QuotaConsoleTest {
       browser.press("Remove");
       browser.press("Remove the quota");
       browser.awaitClosed();
-      assertThat(cluster.expect(200, "GET", "/v1/quotas", "").findValuesAsText("prefix")).containsExactly("<b>/", "orders/");
+      assertThat(cluster.expect(200, "GET", "/v1/quotas", "").findValuesAsString("prefix")).containsExactly("<b>/", "orders/");
     }
   }
 }

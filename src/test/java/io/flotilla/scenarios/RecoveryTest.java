@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Six nodes in three zones lose a zone, and then one more node, while clients write. */
 @Tag("slow")
@@ -59,14 +59,14 @@ class RecoveryTest {
 
   private static void expectOnlySurvivors(LocalCluster cluster) throws IOException {
     for (JsonNode group : cluster.expect(200, "GET", "/v1/groups", "").path("groups")) {
-      assertThat(group.path("voters")).map(JsonNode::asText).containsExactly("n3", "n5", "n6");
+      assertThat(group.path("voters")).map(JsonNode::asString).containsExactly("n3", "n5", "n6");
     }
-    assertThat(cluster.expect(200, "GET", "/v1/nodes/n2", "").path("state").asText()).isEqualTo("lost");
+    assertThat(cluster.expect(200, "GET", "/v1/nodes/n2", "").path("state").asString()).isEqualTo("lost");
     assertThat(cluster.expect(200, "POST", PATH, "{'lost':['n1','n4','n2']}")).hasToString("{\"recovered\":[],\"unrecoverable\":[]}");
   }
 
   private static String refusal(LocalCluster cluster, int status, String body) throws IOException {
-    return cluster.expect(status, "POST", PATH, body).path("detail").asText();
+    return cluster.expect(status, "POST", PATH, body).path("detail").asString();
   }
 
   private Cli.Result recover(LocalCluster cluster, String option) throws Exception {

@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.codec.Level;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Three nodes of a release get today's version, while the Java clients of that release check their work. */
 @Tag("slow")
@@ -102,7 +102,7 @@ class RollingUpgradeTest {
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
     assertThat(Files.exists(folder.resolve("n1/journal"))).as("n1 has segments").isEqualTo(level >= LEVEL_OF_SEGMENTS);
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
-    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
+    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsString("level")).containsOnly(Integer.toString(Level.HIGHEST));
     EqualReplicas.assertAt(n2);
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
       node.stop();
@@ -145,7 +145,7 @@ class RollingUpgradeTest {
     }
     nodes.getFirst().expect("POST", "/v1/shards/s1/split", "{\"at\":\"account/10\"}");
     Await.until("both groups have accounts",
-        () -> Set.copyOf(nodes.getFirst().json("GET", "/v1/shards", "").findValuesAsText("group")).size() == 2);
+        () -> Set.copyOf(nodes.getFirst().json("GET", "/v1/shards", "").findValuesAsString("group")).size() == 2);
   }
 
   private void startOldClients() throws IOException {
@@ -193,8 +193,8 @@ class RollingUpgradeTest {
   private static Collection<String> keyOfEachGroup(NodeProcess asked) throws IOException {
     Map<String, String> byGroup = new TreeMap<>();
     for (JsonNode shard : asked.json("GET", "/v1/shards", "").path("shards")) {
-      String start = shard.path("start").asText("");
-      byGroup.put(shard.path("group").asText(), start.isEmpty() ? "a" : URLEncoder.encode(start, StandardCharsets.UTF_8));
+      String start = shard.path("start").asString("");
+      byGroup.put(shard.path("group").asString(), start.isEmpty() ? "a" : URLEncoder.encode(start, StandardCharsets.UTF_8));
     }
     return byGroup.values();
   }
@@ -203,7 +203,7 @@ class RollingUpgradeTest {
   private static Map<String, Long> indexes(NodeProcess asked, String field, BinaryOperator<Long> choose) throws IOException {
     Map<String, Long> byGroup = new TreeMap<>();
     for (JsonNode group : asked.json("GET", "/v1/groups", "").path("groups")) {
-      group.path("replicas").forEach(replica -> byGroup.merge(group.path("id").asText(), replica.path(field).asLong(), choose));
+      group.path("replicas").forEach(replica -> byGroup.merge(group.path("id").asString(), replica.path(field).asLong(), choose));
     }
     return byGroup;
   }

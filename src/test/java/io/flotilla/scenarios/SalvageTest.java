@@ -95,7 +95,7 @@ class SalvageTest {
     written.forEach((key, value) -> first().expect("PUT", "/v1/kv/" + key, value));
     first().expect("POST", "/v1/shards/s1/split", "{\"at\":\"m\"}");
     String shard = Await.value("n1 knows the new shard", () ->
-        Optional.of(first().json("GET", "/v1/shards?key=m", "").findValuesAsText("id").getFirst())
+        Optional.of(first().json("GET", "/v1/shards?key=m", "").findValuesAsString("id").getFirst())
             .filter(id -> !id.equals("s1")));
     first().expect("POST", "/v1/shards/" + shard + "/move", "{\"group\":\"g2\"}");
     nodes.getLast().kill(); // So n1 must have both logs on its disk before the transaction is acknowledged.

@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.scenarios.cluster.Await;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** An operator's tools on a node whose records are on disk: its sizes, a salvage of its folder, and a restore. */
 @Tag("slow")

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.client.Cell;
 import io.flotilla.client.ColumnCheck;
 import io.flotilla.client.ConditionFailedException;
@@ -37,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tables in the command line, the thin client, the console and MapReduce, on one real node. */
 @Timeout(600)
@@ -142,7 +142,7 @@ class TableToolsTest {
     assertThat(counts.scan("")).map(row -> row.key() + "=" + row.cell("stats:n").orElseThrow().text())
         .containsExactly("be=3", "not=1", "or=1", "to=2");
     assertThat(counts.read("be").orElseThrow().cells()).map(Cell::timestamp)
-        .containsExactly(Instant.parse(words.path("submitted").asText()).toEpochMilli() * 1000);
+        .containsExactly(Instant.parse(words.path("submitted").asString()).toEpochMilli() * 1000);
     assertThat(words.path("map").path("tasks").asInt()).isGreaterThan(1);
 
     JobJar.write(folder.resolve("jobs.jar"));
@@ -162,7 +162,7 @@ class TableToolsTest {
   private static void assertRefused(String input, String output, String reason) throws IOException {
     JsonNode problem = cluster.expect(400, "POST", "/v1/mapreduce/jobs",
         "{'job':'wordcount','input':['%s'],'output':'%s'}".formatted(input, output));
-    assertThat(problem.path("detail").asText()).contains(reason);
+    assertThat(problem.path("detail").asString()).contains(reason);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Transactions over four groups on real nodes. {@code -Dtransactions.rounds=N} repeats the failures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -100,7 +100,7 @@ class TransactionsTest {
 
     assertThat(batch(412, "{'if':[{'key':'9a','absent':true}],'then':[%s]}".formatted(put)).path("version").asInt()).isEqualTo(1);
     assertThat(batch(412, "{'then':[%s,{'op':'delete','key':'9a','version':7}]}".formatted(put)).path("failedOp").asInt()).isEqualTo(1);
-    assertThat(batch(400, "{'if':[{'prefix':'2','count':0,'revision':0}],'then':[%s]}".formatted(put)).path("detail").asText()).contains("'25'");
+    assertThat(batch(400, "{'if':[{'prefix':'2','count':0,'revision':0}],'then':[%s]}".formatted(put)).path("detail").asString()).contains("'25'");
     batch(413, "{'then':[%s,{'op':'get','key':'0large'},{'op':'get','key':'9large'}]}".formatted(put));
 
     assertThat(batch(200, "{'then':[{'op':'get','key':'0a'},{'op':'delete','key':'0large'},{'op':'delete','key':'9large'}]}")
@@ -119,7 +119,7 @@ class TransactionsTest {
     Await.until("the stock is too low", () -> client.execute(sale).toCompletableFuture().join() instanceof KvReply.ConditionFailed);
     JsonNode refused = batch(412, "{'ops':[{'op':'add','key':'9sold','by':2},{'op':'add','key':'0stock','by':-2,'min':0}]}");
     assertThat(refused.toString()).contains("\"value\":1,", "\"failedOp\":1");
-    assertThat(batch(200, "{'ops':[{'op':'add','key':'9sold','by':0},{'op':'add','key':'0stock','by':0}]}").findValuesAsText("value"))
+    assertThat(batch(200, "{'ops':[{'op':'add','key':'9sold','by':0},{'op':'add','key':'0stock','by':0}]}").findValuesAsString("value"))
         .containsExactly("9", "1");
   }
 
@@ -225,7 +225,7 @@ class TransactionsTest {
   }
 
   private String shardOf(int key) throws IOException {
-    return "/v1/shards/" + cluster.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asText();
+    return "/v1/shards/" + cluster.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asString();
   }
 
   private void move(int key, int group) {

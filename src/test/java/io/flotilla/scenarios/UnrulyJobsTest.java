@@ -2,8 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.batch.JobJar;
 import io.flotilla.scenarios.batch.JobRun;
 import io.flotilla.scenarios.cluster.Await;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A badly behaved job gives the result of a sequential program, or fails with its cause. A small job beside it succeeds. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -146,7 +146,7 @@ class UnrulyJobsTest {
       assertThat(run.awaitSuccess().path("counters").path("skipped.records").asInt()).isEqualTo(troubles.size());
       assertThat(run.output()).as(params.toString()).isEqualTo(expected);
     } else {
-      assertThat(run.awaitFailure("").path("failure").asText()).as(params.toString()).containsAnyOf(causes.toArray(String[]::new));
+      assertThat(run.awaitFailure("").path("failure").asString()).as(params.toString()).containsAnyOf(causes.toArray(String[]::new));
     }
   }
 

@@ -2,7 +2,6 @@ package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.files.FilesCluster;
@@ -14,6 +13,7 @@ import org.openqa.selenium.By;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Tag;
+import tools.jackson.databind.JsonNode;
 
 /** The part of {@link ServicesConsoleTest} about versions, tags, object lock and bucket badges. */
 record VersionsScreenTour(Browser browser, FilesCluster cluster) {
@@ -148,7 +148,7 @@ record VersionsScreenTour(Browser browser, FilesCluster cluster) {
     JsonNode all = nodes.expect(200, "GET", versions + "&limit=21", "");
     assertThat(all.path("next").isNull()).as("the last page has no successor").isTrue();
     String marker = all.path("versions").valueStream().filter(version -> version.path("deleteMarker").asBoolean())
-        .findFirst().orElseThrow().path("version").asText();
+        .findFirst().orElseThrow().path("version").asString();
     nodes.expect(400, "POST", versions, "");
     nodes.expect(404, "POST", versions + "&version=" + marker, "");
     nodes.expect(404, "POST", versions + "&version=7fffffffffffffff", "");
@@ -156,8 +156,8 @@ record VersionsScreenTour(Browser browser, FilesCluster cluster) {
     nodes.expect(409, "POST", "/v1/files/buckets/photos/versions?key=2027/harbour.jpg&version=null", "");
     nodes.expect(404, "GET", "/v1/files/buckets/absent/settings", "");
 
-    String etag = nodes.expect(200, "GET", VAULT + "/object" + OF_KEY, "").path("etag").asText();
-    assertThat(nodes.expect(200, "POST", versions + "&version=%s&etag=%s".formatted(first, etag), "").path("version").asText())
+    String etag = nodes.expect(200, "GET", VAULT + "/object" + OF_KEY, "").path("etag").asString();
+    assertThat(nodes.expect(200, "POST", versions + "&version=%s&etag=%s".formatted(first, etag), "").path("version").asString())
         .isNotEqualTo(first);
     assertThat(nodes.expect(200, "GET", VAULT + "/settings", "").at("/defaultRetention/days").asInt()).isEqualTo(2);
     assertThat(nodes.expect(200, "GET", VAULT + "/deleted", "").path("objects")).isEmpty();

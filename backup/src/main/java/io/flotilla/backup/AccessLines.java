@@ -1,6 +1,5 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.Permissions;
 import java.io.ByteArrayOutputStream;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The lines of names and tokens in a backup. A token's line has only its hash, and comes after the line of its name. */
 public final class AccessLines {

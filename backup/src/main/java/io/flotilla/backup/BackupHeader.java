@@ -1,6 +1,5 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.etcd.store.Saved;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The first line of a backup.

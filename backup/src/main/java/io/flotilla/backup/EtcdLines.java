@@ -1,10 +1,10 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.store.Saved;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The line of a lease or a key of etcd, in a backup or an import. Ids are strings, because many programs would round

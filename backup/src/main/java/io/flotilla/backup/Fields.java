@@ -2,24 +2,13 @@ package io.flotilla.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
+import io.flotilla.text.JsonErrors;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
 import io.flotilla.text.Utf8;
-import java.io.IOException;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,25 +16,27 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads one JSON object of a file strictly. Each failure names the object's place. */
 public final class Fields {
-  public static final String HUGE_NUMBER = "a number has too large an exponent";
-
   private static final int MAX_DEPTH = 16;
   private static final int MAX_SHOWN_LENGTH = 80;
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
-  /** Parts of the library's messages that only make sense to a Java programmer. */
-  private static final Pattern INTERNALS =
-      Pattern.compile(", from `[^`]*`| \\((start marker at|maybe|consider|for \\w+ starting) .*"
-          + "|: (enable `|maybe a ).*", Pattern.DOTALL);
-  private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+  private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
           .maxStringLength(Lines.MAX_BYTES).build())
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
-      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-      .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
   private final String place;
   /** The names of the enclosing fields, each with a dot. */
@@ -73,14 +64,17 @@ public final class Fields {
   }
 
   /** A parser that refuses repeated fields, deep nesting, and strings that are longer than a line may be. */
-  public static JsonParser parserOf(Reader text) throws IOException {
+  public static JsonParser parserOf(Reader text) {
     return MAPPER.createParser(text);
   }
 
   /** Why the parser has failed, for users. */
-  public static String reasonOf(JsonProcessingException malformed) {
+  public static String reasonOf(JacksonException malformed) {
+    if (malformed.getCause() instanceof NumberFormatException) {
+      return "a number has too large an exponent";
+    }
     return isCutOff(malformed) ? "the JSON is truncated"
-        : "malformed JSON: " + shown(INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll(""), 2 * MAX_SHOWN_LENGTH);
+        : "malformed JSON: " + shown(JsonErrors.plain(malformed.getOriginalMessage()), 2 * MAX_SHOWN_LENGTH);
   }
 
   /** A key or a name for a message. A long one is shortened. */
@@ -95,14 +89,8 @@ public final class Fields {
         throw new BadFileException(place, "must have only one JSON object");
       }
       return new Fields(place, "", of(place, node).object, parser.numberTexts());
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw new BadFileException(place, reasonOf(malformed) + (isCutOff(malformed) ? ", or does not end on this line" : ""));
-    } catch (NumberFormatException _) {
-      throw new BadFileException(place, HUGE_NUMBER);
-    } catch (BadFileException refused) {
-      throw refused;
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory", e);
     }
   }
 
@@ -136,10 +124,10 @@ public final class Fields {
   /** A string, a number or a boolean, as text. */
   public String scalar(String name) throws BadFileException {
     JsonNode node = required(name);
-    if (node.isContainerNode()) {
+    if (node.isContainer()) {
       throw wrong(name, "must be a string, a number, true or false");
     }
-    return node.isTextual() ? text(name) : numberTexts.getOrDefault(name, node.asText());
+    return node.isString() ? text(name) : numberTexts.getOrDefault(name, node.asString());
   }
 
   public boolean isArray(String name) {
@@ -148,7 +136,7 @@ public final class Fields {
 
   /** In the order of the file. */
   public List<String> fieldNames() {
-    return object.propertyStream().map(Map.Entry::getKey).toList();
+    return List.copyOf(object.propertyNames());
   }
 
   /** A key that is given as text. */
@@ -169,7 +157,7 @@ public final class Fields {
   }
 
   public byte[] base64(String name) throws BadFileException {
-    String text = required(name).textValue();
+    String text = required(name).stringValue(null);
     // The decoder also accepts missing padding. Then a plain word would often pass.
     if (text != null && text.length() % 4 == 0) {
       try {
@@ -256,17 +244,17 @@ public final class Fields {
   }
 
   private String textOf(String name, JsonNode node) throws BadFileException {
-    if (!node.isTextual()) {
+    if (!node.isString()) {
       throw wrong(name, "must be a string");
     }
     // Otherwise the surrogate would become a question mark when the text is stored.
-    if (node.textValue().codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE)) {
+    if (node.stringValue().codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE)) {
       throw wrong(name, "must be valid Unicode, without an unpaired surrogate");
     }
-    return node.textValue();
+    return node.stringValue();
   }
 
-  private static boolean isCutOff(JsonProcessingException malformed) {
+  private static boolean isCutOff(JacksonException malformed) {
     return malformed.getOriginalMessage().startsWith("Unexpected end-of-input");
   }
 

@@ -1,6 +1,5 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.SavedKey;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The line of a key in a backup. */
 public final class KeyLines {

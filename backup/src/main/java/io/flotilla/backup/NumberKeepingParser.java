@@ -1,11 +1,10 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.util.JsonParserDelegate;
 
 /** Keeps the numbers of the outermost object as they are written. A tree has only their values, and prints 1e3 as 1E+3. */
 final class NumberKeepingParser extends JsonParserDelegate {
@@ -16,10 +15,10 @@ final class NumberKeepingParser extends JsonParserDelegate {
   }
 
   @Override
-  public JsonToken nextToken() throws IOException {
+  public JsonToken nextToken() {
     JsonToken token = super.nextToken();
-    if (token != null && token.isNumeric() && getParsingContext().getNestingDepth() == 1) {
-      numberTexts.put(currentName(), getText());
+    if (token != null && token.isNumeric() && streamReadContext().getNestingDepth() == 1) {
+      numberTexts.put(currentName(), getString());
     }
     return token;
   }

@@ -1,7 +1,5 @@
 package io.flotilla.backup;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.Znode;
 import io.flotilla.zookeeper.tree.ZnodeKind;
@@ -10,6 +8,8 @@ import io.flotilla.zookeeper.wire.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The line of a znode in a backup or an import. Its fields have the names of ZooKeeper's {@code Stat}. */
 public final class ZnodeLines {

@@ -1,7 +1,5 @@
 package io.flotilla.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Finds the nodes to which the load is sent, once before it begins. */
 final class Cluster {
@@ -34,8 +35,8 @@ final class Cluster {
     }
     List<URI> urls = new ArrayList<>();
     for (JsonNode node : JSON.readTree(nodes.toFile())) {
-      if (!node.path("id").asText().endsWith(".witness")) {
-        urls.add(URI.create(node.path("http").asText()));
+      if (!node.path("id").asString().endsWith(".witness")) {
+        urls.add(URI.create(node.path("http").asString()));
       }
     }
     return urls;
@@ -43,10 +44,10 @@ final class Cluster {
 
   /** The URL of the group's leader. */
   static URI leader(List<URI> endpoints, String groupId) throws IOException, InterruptedException {
-    String leader = get(endpoints, "/v1/groups/" + groupId).path("leader").asText("");
+    String leader = get(endpoints, "/v1/groups/" + groupId).path("leader").asString("");
     for (JsonNode node : get(endpoints, "/v1/cluster").path("nodes")) {
-      if (!leader.isEmpty() && node.path("id").asText().equals(leader)) {
-        return URI.create(node.path("http").asText());
+      if (!leader.isEmpty() && node.path("id").asString().equals(leader)) {
+        return URI.create(node.path("http").asString());
       }
     }
     throw new IOException("group %s has no known leader: \"%s\"".formatted(groupId, leader));
@@ -56,7 +57,7 @@ final class Cluster {
   static List<String> addresses(List<URI> endpoints) throws IOException, InterruptedException {
     List<String> addresses = new ArrayList<>();
     for (JsonNode node : get(endpoints, "/v1/cluster").path("nodes")) {
-      String address = node.path("address").asText();
+      String address = node.path("address").asString();
       addresses.add(address.substring(address.indexOf('@') + 1));   // of pekko://flotilla@host:port
     }
     return addresses;
@@ -91,7 +92,7 @@ final class Cluster {
             return JSON.readTree(response.body());
           }
           last = new IOException("%s%s returned %d: %s".formatted(endpoint, path, response.statusCode(), response.body()));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
           last = new IOException("%s%s: %s".formatted(endpoint, path, e), e);
         }
       }

@@ -1,6 +1,5 @@
 package io.flotilla.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
 
 /** Clients that write to some shards, and an operator who moves one shard after the other. */
 final class MoveLoad {
@@ -32,7 +32,7 @@ final class MoveLoad {
 
   MoveTimeline run(int moves) throws IOException, InterruptedException {
     List<String> groups = Cluster.get(endpoints, "/v1/groups").path("groups").valueStream()
-        .filter(MoveLoad::storesKeys).map(group -> group.path("id").asText()).toList();
+        .filter(MoveLoad::storesKeys).map(group -> group.path("id").asString()).toList();
     if (groups.size() < 2) {
       throw new IOException("the cluster has only the group %s for keys, but moves need two: start it with 'up --groups 2'".formatted(groups));
     }
@@ -41,8 +41,8 @@ final class MoveLoad {
     }
     for (int shard = 0; shard < SHARDS; shard++) {
       JsonNode present = shardOf(shard);
-      if (!present.path("start").asText().equals(prefix(shard))) {
-        Cluster.post(endpoints, "/v1/shards/%s/split".formatted(present.path("id").asText()), "{\"at\":\"%s\"}".formatted(prefix(shard)));
+      if (!present.path("start").asString().equals(prefix(shard))) {
+        Cluster.post(endpoints, "/v1/shards/%s/split".formatted(present.path("id").asString()), "{\"at\":\"%s\"}".formatted(prefix(shard)));
       }
     }
     MoveTimeline timeline = new MoveTimeline(SHARDS);
@@ -69,7 +69,7 @@ final class MoveLoad {
 
   /** A node of level 1 shows no kind, and has no kinds but these two. */
   private static boolean storesKeys(JsonNode group) {
-    return group.path("kind").asText(group.path("id").asText().equals("meta") ? "meta" : "kv").equals("kv");
+    return group.path("kind").asString(group.path("id").asString().equals("meta") ? "meta" : "kv").equals("kv");
   }
 
   private static String prefix(int shard) {
@@ -82,9 +82,9 @@ final class MoveLoad {
 
   private void move(int number, List<String> groups, MoveTimeline timeline) throws IOException, InterruptedException {
     JsonNode shard = shardOf(number);
-    String next = groups.get((groups.indexOf(shard.path("group").asText()) + 1) % groups.size());
+    String next = groups.get((groups.indexOf(shard.path("group").asString()) + 1) % groups.size());
     long begun = System.nanoTime();
-    Cluster.post(endpoints, "/v1/shards/%s/move".formatted(shard.path("id").asText()), "{\"group\":\"%s\"}".formatted(next));
+    Cluster.post(endpoints, "/v1/shards/%s/move".formatted(shard.path("id").asString()), "{\"group\":\"%s\"}".formatted(next));
     timeline.moved(number, begun, System.nanoTime());
   }
 

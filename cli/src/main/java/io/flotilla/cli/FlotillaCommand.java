@@ -49,6 +49,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import tools.jackson.core.JacksonException;
 
 /** {@code flotilla}: lists the commands and prints their failures. Exit status: 0 success, 1 failed, 2 wrong usage. */
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
@@ -135,6 +136,7 @@ final class FlotillaCommand {
       case CommandFailedException expected -> commandLine.getErr().println(expected.getMessage());
       case FileSystemException file -> commandLine.getErr().println(CommandFailedException.describe(file));
       case IOException io -> commandLine.getErr().println(io.getMessage() == null ? io.toString() : io.getMessage());
+      case JacksonException json -> commandLine.getErr().println("unexpected JSON: " + json.getOriginalMessage());
       case StandardStreams.OutputFailedException _ -> { } // StandardStreams reports it.
       case InterruptedException _ -> Thread.currentThread().interrupt();
       default -> throw failure;

@@ -105,13 +105,13 @@ class BackupRestoreTest {
   @Test
   void theJsonHasNoTreeIfItWasLeftOut() throws IOException {
     assertThat(restore("--json", "--without-tree")).as(cli.err()).isZero();
-    assertThat(JSON.readTree(cli.out()).fieldNames()).toIterable().contains("keys").doesNotContain("tree");
+    assertThat(JSON.readTree(cli.out()).propertyNames()).contains("keys").doesNotContain("tree");
   }
 
   @Test
   void theJsonHasNoKeysIfOnlyTheTreeWasRestored() throws IOException {
     assertThat(restore("--json", "--only-tree")).as(cli.err()).isZero();
-    assertThat(JSON.readTree(cli.out()).fieldNames()).toIterable().containsOnly("time", "version", "sha256", "tree");
+    assertThat(JSON.readTree(cli.out()).propertyNames()).containsOnly("time", "version", "sha256", "tree");
   }
 
   @Test

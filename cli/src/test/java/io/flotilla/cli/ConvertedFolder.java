@@ -1,9 +1,5 @@
 package io.flotilla.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryStateMachine;
@@ -23,6 +19,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the state machines of a node restore from a folder that the conversion has written.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proxy's error page says nothing about a key, nor about the outcome of a write. */
@@ -33,6 +34,16 @@ class ProxyPagesTest {
   void aMissingPageIsNoAbsentKey() {
     assertThat(node.run(flotilla, "kv get a", "404 <html>", "404 <html>")).isEqualTo(1);
     assertThat(flotilla.err()).contains("status 404", "proxy");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      200 <html>                    | the response is not JSON
+      200 {'items':[{'key':{}}]}    | unexpected JSON
+      """)
+  void theSuccessOfAnotherProgramFailsWithOneLine(String page, String message) {
+    assertThat(node.run(flotilla, "kv scan", page)).isEqualTo(1);
+    assertThat(flotilla.err()).contains(message).hasLineCount(1);
   }
 
   @ParameterizedTest

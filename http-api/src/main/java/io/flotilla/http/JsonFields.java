@@ -1,17 +1,16 @@
 package io.flotilla.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.kv.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads one JSON object of a request strictly. Error messages begin with the JSON pointer (RFC 6901) of the wrong value. */
 public final class JsonFields {
@@ -47,8 +46,7 @@ public final class JsonFields {
   }
 
   public void checkNames(List<String> allowed, List<String> alsoAllowed) {
-    for (var names = object.fieldNames(); names.hasNext();) {
-      String name = names.next();
+    for (String name : object.propertyNames()) {
       if (!allowed.contains(name) && !alsoAllowed.contains(name)) {
         List<String> all = Stream.concat(allowed.stream(), alsoAllowed.stream()).toList();
         throw refused(name, "unknown field, must be one of " + String.join(", ", all));
@@ -66,10 +64,10 @@ public final class JsonFields {
 
   public String string(String name) {
     JsonNode node = required(name);
-    if (!node.isTextual()) {
+    if (!node.isString()) {
       throw refused(name, "must be a string, not %s".formatted(kind(node)));
     }
-    return wellFormed(name, node.textValue());
+    return wellFormed(name, node.stringValue());
   }
 
   /** Otherwise the surrogate would become a question mark when the text is stored. */
@@ -120,7 +118,7 @@ public final class JsonFields {
   public long number(String name, long min, long max) {
     JsonNode node = required(name);
     if (!node.isIntegralNumber() || !node.canConvertToLong() || node.longValue() < min || node.longValue() > max) {
-      throw refused(name, "must be a whole number from %d to %d, not %s".formatted(min, max, node.isNumber() ? node.asText() : kind(node)));
+      throw refused(name, "must be a whole number from %d to %d, not %s".formatted(min, max, node.isNumber() ? node.asString() : kind(node)));
     }
     return node.longValue();
   }
@@ -141,7 +139,7 @@ public final class JsonFields {
 
   /** The names of all fields, in their order. */
   public List<String> names() {
-    return object.propertyStream().map(Map.Entry::getKey).toList();
+    return List.copyOf(object.propertyNames());
   }
 
   /** An array of objects. Empty if the field is missing. */
@@ -165,10 +163,10 @@ public final class JsonFields {
     List<String> strings = new ArrayList<>();
     if (required || has(name)) {
       for (JsonNode element : array(name)) {
-        if (!element.isTextual() || element.textValue().isBlank()) {
+        if (!element.isString() || element.stringValue().isBlank()) {
           throw refused(name, "element %d must be a string that is not blank".formatted(strings.size()));
         }
-        strings.add(wellFormed(name, element.textValue()));
+        strings.add(wellFormed(name, element.stringValue()));
       }
     }
     return strings;
@@ -178,7 +176,7 @@ public final class JsonFields {
   public SortedMap<String, String> stringsByName(String name) {
     JsonFields inner = object(name);
     SortedMap<String, String> strings = new TreeMap<>();
-    inner.object.fieldNames().forEachRemaining(field -> strings.put(field, inner.string(field)));
+    inner.object.propertyNames().forEach(field -> strings.put(field, inner.string(field)));
     return strings;
   }
 

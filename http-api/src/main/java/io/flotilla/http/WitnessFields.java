@@ -3,9 +3,9 @@ package io.flotilla.http;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import java.util.Optional;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Annotations for the views of {@link ClusterAdmin}, whose module knows no JSON. These fields appear only with a witness. */
 final class WitnessFields {

@@ -131,7 +131,7 @@ class AccessTest {
     restartWith("access = auto");
     send(TestServer.LOCAL_TOKEN, "GET", "/v1/access", ""); // This server reads the users only on request.
     String once = Json.parse(send(TestServer.LOCAL_TOKEN, "POST", "/v1/session/links", "").body().getBytes(StandardCharsets.UTF_8))
-        .required("token").asText();
+        .required("token").asString();
     String cookie = send(once, "POST", "/v1/session", "").headers().firstValue("Set-Cookie").orElseThrow();
 
     assertThat(send(once, "POST", "/v1/session", "").statusCode()).isEqualTo(401);
@@ -308,7 +308,7 @@ class AccessTest {
   private String add(String name, String permissions, String token) {
     send(TestServer.LOCAL_TOKEN, "PUT", "/v1/access/" + name, permissions);
     return Json.parse(send(TestServer.LOCAL_TOKEN, "POST", "/v1/access/" + name + "/tokens", token).body().getBytes(StandardCharsets.UTF_8))
-        .required("token").asText();
+        .required("token").asString();
   }
 
   private int status(String token) {

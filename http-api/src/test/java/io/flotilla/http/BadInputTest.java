@@ -139,6 +139,9 @@ class BadInputTest {
         batch("{\"ops\":[]} x", "malformed JSON"),
         batch("{\"ops\":[]} {}", "malformed JSON", "unexpected text after"),
         batch("{\"ops\":[NaN]}", "malformed JSON", "NaN"),
+        batch("{\"ops\":[0x1f]}", "malformed JSON", "'x'"),
+        batch("{\"ops\":[}", "malformed JSON", "expected ']'"),
+        batch("{ops:[]}", "malformed JSON", "field name"),
         batch("[]", "must be an object, not an array"),
         batch("{}", "must have exactly one of then, ops"),
         batch("{\"ops\":{}}", "/ops: must be an array, not an object"),
@@ -236,7 +239,7 @@ class BadInputTest {
       assertThat(response.headers()).containsEntry("content-type", "application/problem+json");
       assertThat(response.body().replace("\\\"", "\"")).contains(details)
           .contains("\"status\":" + status, "\"outcome\":\"not-applied\"")
-          .doesNotContain("fasterxml", "StreamRead", "Feature", "REDACTED");
+          .doesNotContain("jackson", "StreamRead", "Feature", "REDACTED");
       assertThat(response.headers().containsKey("allow")).isEqualTo(status == 405);
     }
   }

@@ -3,7 +3,6 @@ package io.flotilla.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Opcode;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The routes that show ZooKeeper's tree. Tests that count or disturb the whole tree have their own server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +50,7 @@ class BrowseRoutesTest {
   void theConnectionStringHasTheNodesThatReportAPort() {
     JsonNode ports = get(server, "ports");
 
-    assertThat(ports.get("connectionString").asText()).isEqualTo("10.0.0.1:2181,[fd00::4]:2182");
+    assertThat(ports.get("connectionString").asString()).isEqualTo("10.0.0.1:2181,[fd00::4]:2182");
     assertThat(ports.at("/nodes/1")).isEqualTo(json("{'id':'n2','answered':false,'address':null}"));
   }
 
@@ -74,7 +74,7 @@ class BrowseRoutesTest {
              'ephemeralOwner':'0x0','dataLength':5,'numChildren':1},
            'acl':[{'scheme':'digest','id':'bob:x','permissions':'cr'},{'scheme':'ip','id':'10.0.0.0/8','permissions':''}],
            'aclEntries':2}""".formatted(LocalTree.WALL_MILLIS)));
-      assertThat(get(own, "znode?path=/a/b").at("/stat/ephemeralOwner").asText()).isEqualTo(idOf(writer));
+      assertThat(get(own, "znode?path=/a/b").at("/stat/ephemeralOwner").asString()).isEqualTo(idOf(writer));
       assertThat(get(own, "summary").toString())
           .startsWith("{\"zxid\":\"0xd\",\"znodes\":6,\"ephemerals\":1,\"sessions\":1,");
     }
@@ -93,7 +93,7 @@ class BrowseRoutesTest {
           {'name':'e','kind':'ephemeral','dataLength':3,'numChildren':0},
           {'name':'t','kind':'ttl','dataLength':0,'numChildren':0}],'next':null}"""));
     assertThat(get(server, "znode?path=/kinds/t").get("ttlMillis").asLong()).isEqualTo(90_000);
-    assertThat(get(server, "children").findValuesAsText("name")).contains("kinds", "zookeeper").doesNotContain("c");
+    assertThat(get(server, "children").findValuesAsString("name")).contains("kinds", "zookeeper").doesNotContain("c");
   }
 
   @Test
@@ -142,9 +142,9 @@ class BrowseRoutesTest {
 
     List<JsonNode> children = pages(server, "children?path=/many&limit=7");
     assertThat(children).allMatch(page -> page.get("children").size() <= 7 && page.toString().length() < 1 << 20);
-    assertThat(children.stream().flatMap(page -> page.findValuesAsText("name").stream())).containsExactlyElementsOf(names);
+    assertThat(children.stream().flatMap(page -> page.findValuesAsString("name").stream())).containsExactlyElementsOf(names);
     assertThat(pages(server, "sessions/%s?limit=50".formatted(idOf(owner))).stream()
-        .flatMap(page -> page.get("paths").valueStream()).map(JsonNode::asText))
+        .flatMap(page -> page.get("paths").valueStream()).map(JsonNode::asString))
         .containsExactlyElementsOf(names.stream().map(name -> "/many/" + name).toList());
   }
 
@@ -156,7 +156,7 @@ class BrowseRoutesTest {
         own.tree.write(sessions.get(25), Opcode.CREATE, new CreateRequest(path, null, OPEN, EPHEMERAL));
       }
 
-      assertThat(pages(own, "sessions?limit=1000").stream().flatMap(page -> page.findValuesAsText("id").stream()).toList())
+      assertThat(pages(own, "sessions?limit=1000").stream().flatMap(page -> page.findValuesAsString("id").stream()).toList())
           .isEqualTo(sessions.stream().map(BrowseRoutesTest::idOf).toList());
       assertThat(get(own, "sessions").get("sessions")).hasSize(100);
       assertThat(get(own, "sessions?start=0x1A&limit=1")).isEqualTo(
@@ -216,7 +216,7 @@ class BrowseRoutesTest {
   private static List<JsonNode> pages(TestServer from, String target) {
     List<JsonNode> pages = new ArrayList<>(List.of(get(from, target)));
     while (pages.getLast().hasNonNull("next")) {
-      pages.add(get(from, target + "&start=" + PercentEncoding.encode(pages.getLast().get("next").asText())));
+      pages.add(get(from, target + "&start=" + PercentEncoding.encode(pages.getLast().get("next").asString())));
     }
     return pages;
   }

@@ -3,7 +3,6 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.http.openapi.OpenApiDocument;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The description itself, and the check that all other HTTP tests make against it. */
 class OpenApiTest {
@@ -67,7 +67,7 @@ class OpenApiTest {
 
   @Test
   void eachReferenceHasATarget() {
-    assertThat(document.findValuesAsText("$ref")).noneMatch(target -> document.at(target.substring(1)).isMissingNode());
+    assertThat(document.findValuesAsString("$ref")).noneMatch(target -> document.at(target.substring(1)).isMissingNode());
   }
 
   @Test

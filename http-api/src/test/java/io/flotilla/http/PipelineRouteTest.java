@@ -3,8 +3,6 @@ package io.flotilla.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.kv.KvReply;
 import java.net.http.HttpResponse;
 import java.util.Comparator;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the lines of a pipeline mean, and how they are answered. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -99,7 +99,7 @@ class PipelineRouteTest {
     List<JsonNode> lines = linesOf(send(PUT + "{'op':'delete','key':'b'}"));
 
     assertThat(lines).map(line -> line.get("status").asInt()).containsExactly(500, 200);
-    assertThat(lines.getFirst().get("outcome").asText()).isEqualTo("unknown");
+    assertThat(lines.getFirst().get("outcome").asString()).isEqualTo("unknown");
   }
 
   @ParameterizedTest
@@ -118,7 +118,7 @@ class PipelineRouteTest {
     List<JsonNode> lines = linesOf(send(PUT + "\n" + line + "\n" + GET));
 
     assertThat(lines).map(answer -> answer.get("status").asInt()).containsExactly(200, 400, 200);
-    assertThat(lines.get(1).get("detail").asText()).startsWith(detail);
+    assertThat(lines.get(1).get("detail").asString()).startsWith(detail);
     assertThat(server.store.requests()).hasSize(2);
   }
 

@@ -3,13 +3,13 @@ package io.flotilla.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.kv.KvReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A pipeline whose lines are not ready together, or whose client is slow. */
 class PipelineStreamTest {
@@ -68,7 +68,7 @@ class PipelineStreamTest {
       List<JsonNode> lines = rest(slow);
       assertThat(lines).map(line -> line.get("index").asInt())
           .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 32).boxed().toList());
-      assertThat(lines).allMatch(line -> line.path("value").asText().length() == Math.ceilDiv(MIB, 3) * 4);
+      assertThat(lines).allMatch(line -> line.path("value").asString().length() == Math.ceilDiv(MIB, 3) * 4);
       awaitNoBytesInFlight(server);
     }
   }

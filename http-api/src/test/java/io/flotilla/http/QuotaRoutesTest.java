@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.cluster.metering.QuotaClient;
 import io.flotilla.cluster.metering.QuotaPart;
 import io.flotilla.cluster.node.BackupPart;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 class QuotaRoutesTest {
   private static final String FULL = "the quota of 'q/' has no room for this write: it uses 2 of 2 keys";
@@ -86,7 +86,7 @@ class QuotaRoutesTest {
 
   @Test
   void aLateChangeDoesNotUndoANewerOne() throws IOException {
-    String seen = new ObjectMapper().readTree(server.get("/v1/quotas").body()).path("number").asText();
+    String seen = new ObjectMapper().readTree(server.get("/v1/quotas").body()).path("number").asString();
     assertThat(send("PUT", "/v1/quotas/b%2F", "{'bytes':7}", "Flotilla-As-Of", seen).statusCode()).isEqualTo(200);
     assertThat(server.get("/v1/quotas").body()).contains("\"prefix\":\"b/\",\"limit\":{\"bytes\":7,\"keys\":null}");
     assertThat(server.send("DELETE", "/v1/quotas/b%2F", "").statusCode()).isEqualTo(200);

@@ -3,8 +3,6 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.backup.AccessLines;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
@@ -27,6 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One node creates and ends S3 keys, and the port of another node looks them up. */
 class S3KeysTest {
@@ -141,10 +141,10 @@ class S3KeysTest {
       HttpResponse<String> answer = server.send("POST", "/v1/access/shop/s3-keys", "{\"expires\":\"1d\"}", admin);
       assertThat(answer.statusCode()).isEqualTo(201);
       JsonNode created = new ObjectMapper().readTree(answer.body());
-      String newId = created.path("id").asText();
-      String newSecret = created.path("secret").asText();
+      String newId = created.path("id").asString();
+      String newSecret = created.path("secret").asString();
       assertThat(server.send("GET", "/v1/access", "", admin).body())
-          .contains(newId, "\"s3\":true", created.path("expires").asText()).doesNotContain(newSecret);
+          .contains(newId, "\"s3\":true", created.path("expires").asString()).doesNotContain(newSecret);
       for (String text : List.of(newId, newSecret)) {
         assertThat(server.send("GET", "/v1/session", "", "Authorization", "Bearer " + text).statusCode()).isEqualTo(401);
       }

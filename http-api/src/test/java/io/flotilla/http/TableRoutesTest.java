@@ -2,7 +2,6 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.codec.Level;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The routes of tables, with the real client and state machine. Each test has its own rows or tables. */
 class TableRoutesTest {
@@ -116,7 +116,7 @@ class TableRoutesTest {
   }
 
   private static String numberIn(String table, String field) {
-    return Json.parse(table.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).path(field).asText();
+    return Json.parse(table.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).path(field).asString();
   }
 
   @Test
@@ -333,8 +333,8 @@ class TableRoutesTest {
     while (cursor != null) {
       String page = expect(200, "GET", path + (path.contains("?") ? "&" : "?") + "cursor=" + cursor, "");
       JsonNode json = Json.parse(page.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-      values.addAll(json.findValuesAsText(field));
-      cursor = json.get("cursor").textValue();
+      values.addAll(json.findValuesAsString(field));
+      cursor = json.get("cursor").stringValue();
     }
     return values;
   }

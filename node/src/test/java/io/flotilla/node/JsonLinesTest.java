@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonLinesTest {
   @ParameterizedTest(name = "text {index}")
@@ -26,8 +26,8 @@ class JsonLinesTest {
 
     assertThat(line).isEqualTo(Printable.line(line.strip()) + "\n");
     JsonNode json = new ObjectMapper().readTree(line);
-    assertThat(json.valueStream().limit(4).map(JsonNode::asText))
+    assertThat(json.valueStream().limit(4).map(JsonNode::asString))
         .containsExactly("1970-01-01T00:00:00.000Z", "WARN", "shop", "key " + Printable.line(text));
-    assertThat(json.path("exception").asText()).contains("IOException: outer\n\tat ", "Caused by", Printable.lines(text));
+    assertThat(json.path("exception").asString()).contains("IOException: outer\n\tat ", "Caused by", Printable.lines(text));
   }
 }

@@ -3,7 +3,6 @@ package io.flotilla.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.ApiContract;
 import io.flotilla.http.Route;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the routes and metrics of a running node with the manual, the OpenAPI description and the dashboard. */
 @Tag("slow")
@@ -105,7 +105,7 @@ class ManualTest {
 
   private void findQueriedMetrics() throws IOException {
     Path deploy = Path.of("..", "deploy");
-    List<String> queries = new ObjectMapper().readTree(deploy.resolve("dashboard.json").toFile()).findValuesAsText("expr");
+    List<String> queries = new ObjectMapper().readTree(deploy.resolve("dashboard.json").toFile()).findValuesAsString("expr");
     SortedSet<String> queried = namesIn(queries + Files.readString(deploy.resolve("alerts.yml")), QUERIED);
     assertThat(queried).contains("flotilla_raft_leader", "flotilla_tls_certificate_expiry_seconds", "jvm_gc_pause_seconds_max");
     System.gc(); // The metrics of pauses appear after the first one.

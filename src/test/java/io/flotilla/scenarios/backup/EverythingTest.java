@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.embedded.MachineException;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -46,6 +45,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
 
 /** A cluster with every service is saved under load, and restored into more nodes at the same ports. */
 @Tag("slow")
@@ -73,7 +73,7 @@ class EverythingTest {
       fill(first);
       before = stateOf(first);
       acknowledged = saveUnderLoad(first);
-      assertThat(first.expect("GET", "/v1/backup/state", "").path("lastBackup").isTextual()).isTrue();
+      assertThat(first.expect("GET", "/v1/backup/state", "").path("lastBackup").isString()).isTrue();
       assertThat(first.send("GET", "/metrics", "").body()).containsPattern("flotilla_backup_last_timestamp_seconds [1-9]");
       assertThat(run(first, "restore", "all").err()).contains("the state machine sum", "Nothing was changed");
     }
@@ -114,7 +114,7 @@ class EverythingTest {
     session.close();
     cluster.expect("PUT", "/v1/access/app", "{'admin':true}");
     JsonNode created = cluster.expect("POST", "/v1/access/app/s3-keys", "{}");
-    key = AwsBasicCredentials.create(created.path("id").asText(), created.path("secret").asText());
+    key = AwsBasicCredentials.create(created.path("id").asString(), created.path("secret").asString());
     try (S3Client s3 = cluster.s3(key)) {
       fillBuckets(s3);
     }

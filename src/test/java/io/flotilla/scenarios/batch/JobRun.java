@@ -2,10 +2,6 @@ package io.flotilla.scenarios.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.IOException;
@@ -20,6 +16,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A job on a cluster. It is submitted and observed over HTTP, through any running node. */
 public final class JobRun {
@@ -60,7 +60,7 @@ public final class JobRun {
       }
       return response.statusCode() == 202 ? Optional.of(JSON.readTree(response.body())) : Optional.empty();
     });
-    return new JobRun(cluster, accepted.path("id").asText(), Path.of(job.path("output").asText()));
+    return new JobRun(cluster, accepted.path("id").asString(), Path.of(job.path("output").asString()));
   }
 
   /** Submits a job that must be refused. Empty if its planning takes over two seconds: it is then accepted, and fails. */
@@ -73,7 +73,7 @@ public final class JobRun {
     UUID session = UUID.randomUUID();
     return Await.value("the job is refused or fails", () -> {
       HttpResponse<String> response = post(cluster, job, session);
-      return Optional.ofNullable(JSON.readTree(response.body()).path(response.statusCode() / 100 == 4 ? "detail" : "failure").textValue());
+      return Optional.ofNullable(JSON.readTree(response.body()).path(response.statusCode() / 100 == 4 ? "detail" : "failure").stringValue(null));
     });
   }
 
@@ -105,15 +105,15 @@ public final class JobRun {
 
   public JsonNode awaitSuccess() {
     JsonNode job = awaitEnd();
-    assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("succeeded");
+    assertThat(job.path("state").asString()).as(job.toString()).isEqualTo("succeeded");
     assertThat(output.resolve("_SUCCESS")).exists();
     return job;
   }
 
   public JsonNode awaitFailure(String... because) {
     JsonNode job = awaitEnd();
-    assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("failed");
-    assertThat(job.path("failure").asText()).contains(because);
+    assertThat(job.path("state").asString()).as(job.toString()).isEqualTo("failed");
+    assertThat(job.path("failure").asString()).contains(because);
     return job;
   }
 

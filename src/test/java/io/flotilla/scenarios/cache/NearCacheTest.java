@@ -136,7 +136,7 @@ class NearCacheTest {
   }
 
   private String shardOf(String key) throws IOException {
-    return cluster.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asText();
+    return cluster.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asString();
   }
 
   private void readUntil(AtomicBoolean isEnding, Cache cache) {

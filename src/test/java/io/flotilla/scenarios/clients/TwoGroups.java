@@ -34,7 +34,7 @@ record TwoGroups(LocalCluster nodes) implements AutoCloseable {
   }
 
   private String shardOf(String key) throws IOException {
-    return "/v1/shards/" + nodes.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asText();
+    return "/v1/shards/" + nodes.expect(200, "GET", "/v1/shards?key=" + key, "").at("/shards/0/id").asString();
   }
 
   /** Waits until so many leases are in the queue of the lock. */

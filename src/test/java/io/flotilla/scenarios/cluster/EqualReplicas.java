@@ -2,8 +2,6 @@ package io.flotilla.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.http.ApiContract;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +10,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the consistency check of all groups through its routes. */
 public final class EqualReplicas {
@@ -33,8 +33,8 @@ public final class EqualReplicas {
       JsonNode groups = complete(http, data, "GET", node.resolve("/v1/registry")).required("groups");
       assertThat(groups).isNotEmpty();
       for (JsonNode group : groups) {
-        JsonNode verdict = complete(http, data, "POST", node.resolve("/v1/groups/" + group.asText() + "/check"));
-        assertThat(verdict.path("outcome").asText()).as("%s", verdict).isEqualTo("equal");
+        JsonNode verdict = complete(http, data, "POST", node.resolve("/v1/groups/" + group.asString() + "/check"));
+        assertThat(verdict.path("outcome").asString()).as("%s", verdict).isEqualTo("equal");
       }
     }
   }

@@ -3,8 +3,6 @@ package io.flotilla.scenarios.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.common.NodeConfig;
@@ -32,6 +30,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.condition.OS;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A cluster in a folder. It is started by {@code up}, disturbed by signals, and queried over HTTP. */
 public final class LocalCluster implements AutoCloseable {
@@ -121,8 +121,8 @@ public final class LocalCluster implements AutoCloseable {
   private void readNodes() throws IOException {
     for (JsonNode entry : JSON.readTree(folder.resolve("nodes.json").toFile())) {
       ProcessHandle.of(entry.path("pid").asLong()).filter(ProcessHandle::isAlive).ifPresent(process ->
-          nodes.put(entry.path("id").asText(),
-              new Node(process, URI.create(entry.path("http").asText()), Processes.commandLine(process))));
+          nodes.put(entry.path("id").asString(),
+              new Node(process, URI.create(entry.path("http").asString()), Processes.commandLine(process))));
     }
   }
 
@@ -131,7 +131,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       List<String> contacts = new ArrayList<>();
       for (JsonNode node : expect(200, "GET", "/v1/cluster", "").path("nodes")) {
-        String address = node.path("address").asText();
+        String address = node.path("address").asString();
         contacts.add(address.substring(address.indexOf('@') + 1));
       }
       return contacts;
@@ -282,9 +282,9 @@ public final class LocalCluster implements AutoCloseable {
   /** The group's leader: the replica that leads in the highest term, according to the running nodes. */
   public String leader(String groupId) {
     return Await.value("a leader of " + groupId, () -> aliveIds().stream().flatMap(id -> group(id, groupId).stream())
-        .filter(group -> aliveIds().contains(group.path("leader").asText("")))
+        .filter(group -> aliveIds().contains(group.path("leader").asString("")))
         .max((a, b) -> Long.compare(a.path("term").asLong(), b.path("term").asLong()))
-        .map(group -> group.path("leader").asText()));
+        .map(group -> group.path("leader").asString()));
   }
 
   /** Any node that does not lead the group. */
@@ -301,7 +301,7 @@ public final class LocalCluster implements AutoCloseable {
   public Optional<JsonNode> replica(String groupId, String id) {
     return group(id, groupId).flatMap(group -> {
       for (JsonNode replica : group.path("replicas")) {
-        if (replica.path("node").asText().equals(id)) {
+        if (replica.path("node").asString().equals(id)) {
           return Optional.of(replica);
         }
       }

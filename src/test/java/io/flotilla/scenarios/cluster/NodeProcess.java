@@ -1,7 +1,5 @@
 package io.flotilla.scenarios.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.tls.LocalCertificate;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A node that is started by hand, as on a real machine. Between two starts, a test may change its program and its folder. */
 public final class NodeProcess implements AutoCloseable {
@@ -148,7 +148,7 @@ public final class NodeProcess implements AutoCloseable {
   /** Waits until this node's failure detector has these states, by node. */
   public void awaitStates(Map<String, String> states) {
     Await.until("%s sees %s".formatted(id, states), () -> json("GET", "/v1/cluster", "").path("nodes").valueStream()
-        .collect(Collectors.toMap(node -> node.path("id").asText(), node -> node.path("state").asText())).equals(states));
+        .collect(Collectors.toMap(node -> node.path("id").asString(), node -> node.path("state").asString())).equals(states));
   }
 
   /** Repeats a request until it succeeds, and returns the body. The request must be safe to repeat. */

@@ -2,17 +2,16 @@ package io.flotilla.scenarios.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The answer to a request, or the exit status and the output of a command.
@@ -24,7 +23,7 @@ record Answer(int status, Map<String, String> headers, String text, String error
   private static final int MAX_CHARACTERS = 2000;
 
   /** The form in which this answer is recorded and compared. */
-  JsonNode toJson(Exchange exchange) throws JsonProcessingException {
+  JsonNode toJson(Exchange exchange) {
     ObjectNode json = Exchange.JSON.createObjectNode().put("status", status);
     if (!headers.isEmpty()) {
       json.set("headers", Exchange.JSON.valueToTree(headers));
@@ -49,8 +48,8 @@ record Answer(int status, Map<String, String> headers, String text, String error
     }
     json.properties().forEach(field ->
         field.setValue(withoutVarying(field.getValue(), varying, varies || varying.contains(field.getKey()))));
-    if (varies && json.isTextual()) {
-      return TextNode.valueOf("*");
+    if (varies && json.isString()) {
+      return StringNode.valueOf("*");
     }
     return varies && json.isNumber() ? IntNode.valueOf(0) : json;
   }

@@ -1,10 +1,10 @@
 package io.flotilla.scenarios.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Compares today's answer with a recorded one. Every recorded field must stay, and new fields may appear. */
 final class Differences {
@@ -42,7 +42,7 @@ final class Differences {
 
   /** The parameters of a challenge, such as its realm, are fields too (RFC 9110 §11.3). */
   private static boolean addsParameters(String path, JsonNode recorded, JsonNode today) {
-    return path.equals("/headers/WWW-Authenticate") && today.asText().matches(Pattern.quote(recorded.asText()) + ",? \\w+=.*");
+    return path.equals("/headers/WWW-Authenticate") && today.asString().matches(Pattern.quote(recorded.asString()) + ",? \\w+=.*");
   }
 
   private static boolean haveOneType(JsonNode recorded, JsonNode today) {

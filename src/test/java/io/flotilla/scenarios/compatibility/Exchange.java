@@ -1,9 +1,6 @@
 package io.flotilla.scenarios.compatibility;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A request or a command with its answer: one line of a recorded file. {@code ${name}} stands for a variable. A text or
@@ -33,7 +34,8 @@ import java.util.Objects;
 record Exchange(String request, String command, String s3Key, String kill, Map<String, String> headers,
     @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode body, Map<String, String> files,
     String until, Map<String, String> keep, String words, List<String> varies, JsonNode answer) {
-  static final ObjectMapper JSON = new ObjectMapper();
+  /** Refuses a misspelt field, and keeps only the first of several documents, as the recorded answers did. */
+  static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   Exchange {
     headers = Objects.requireNonNullElse(headers, Map.of());

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.http.ApiContract;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
@@ -28,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends the requests and runs the commands of exchanges. It sets the variables {@code url}, {@code etcdUrl} and
@@ -227,7 +227,7 @@ final class Player implements AutoCloseable {
     if (Files.exists(token)) {
       request.header("Authorization", "Bearer " + Files.readString(token).strip());
     }
-    if (exchange.body() != null && !exchange.body().isTextual()) {
+    if (exchange.body() != null && !exchange.body().isString()) {
       request.header("Content-Type", "application/json");
     }
     exchange.headers().forEach((name, value) -> request.setHeader(name, expand(value)));
@@ -241,7 +241,7 @@ final class Player implements AutoCloseable {
 
   private String bodyOf(Exchange exchange) {
     JsonNode body = exchange.body();
-    return body == null ? "" : expand(body.isTextual() ? body.asText() : body.toString());
+    return body == null ? "" : expand(body.isString() ? body.asString() : body.toString());
   }
 
   /** Sends a request whose answer never comes, because the node is stopped before that. */

@@ -142,7 +142,7 @@ class CounterServiceTest {
       node.awaitReady();
       long value = node.json("POST", "/v1/counter", "").path("value").asLong();
       assertThat(value).isPositive();
-      assertThat(node.json("GET", "/v1/groups/" + GROUP, "").path("kind").asText()).isEqualTo("counter");
+      assertThat(node.json("GET", "/v1/groups/" + GROUP, "").path("kind").asString()).isEqualTo("counter");
       assertThat(node.expect("GET", "/metrics", "")).contains("flotilla_counter_increments_total 1.0")
           .contains("flotilla_raft_term{group=\"counter_1\"}").doesNotContain("flotilla_leases{group=\"counter_1\"}");
       node.kill();

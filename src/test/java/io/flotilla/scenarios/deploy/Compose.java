@@ -1,12 +1,12 @@
 package io.flotilla.scenarios.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The services of {@code compose.yml}. */
 record Compose(JsonNode services) {
@@ -21,11 +21,11 @@ record Compose(JsonNode services) {
 
   Map<String, String> environmentOf(String service) {
     return services.path(service).path("environment").propertyStream()
-        .collect(Collectors.toMap(Map.Entry::getKey, variable -> variable.getValue().textValue()));
+        .collect(Collectors.toMap(Map.Entry::getKey, variable -> variable.getValue().stringValue()));
   }
 
   /** The texts of a list, such as {@code /n1/ports}. */
   List<String> texts(String pointer) {
-    return services.at(pointer).valueStream().map(JsonNode::textValue).toList();
+    return services.at(pointer).valueStream().map(JsonNode::stringValue).toList();
   }
 }

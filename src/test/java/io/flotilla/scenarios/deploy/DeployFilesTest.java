@@ -80,7 +80,7 @@ class DeployFilesTest {
     String name = "flotilla:" + BuildInfo.version();
 
     assertThat(image.lines().getFirst()).contains(name);
-    assertThat(Compose.read().services().findValuesAsText("image")).containsOnly(name);
+    assertThat(Compose.read().services().findValuesAsString("image")).containsOnly(name);
     assertThat(manifests.pod().getContainers().getFirst().getImage()).endsWith("/" + name);
     assertThat(Files.readAllLines(Image.DEPLOY.resolve("helm/Chart.yaml")))
         .contains("version: " + BuildInfo.version(), "appVersion: " + BuildInfo.version());

@@ -5,8 +5,6 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.maintenance.AlarmMember;
@@ -42,6 +40,8 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** On a real disk that is full, each service accepts writes again once its own client has deleted data. */
 @Tag("slow")
@@ -309,7 +309,7 @@ class FullDiskTest {
     JsonNode key = new ObjectMapper().readTree(node.send("POST", "/v1/access/writer/s3-keys", "{}").body());
     return S3Client.builder().endpointOverride(URI.create(urlOf(s3Port))).forcePathStyle(true).region(Region.US_EAST_1)
         .credentialsProvider(StaticCredentialsProvider.create(
-            AwsBasicCredentials.create(key.path("id").asText(), key.path("secret").asText())))
+            AwsBasicCredentials.create(key.path("id").asString(), key.path("secret").asString())))
         .build();
   }
 

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.EqualReplicas;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class OneLargeNodeTest {
@@ -76,7 +76,7 @@ class OneLargeNodeTest {
     assertThat(appends.statusCode()).as(appends.body()).isEqualTo(413);
     appendToAllAtOnce(HEAP_MIB);
     node.expect("POST", "/v1/batch", batch("{\"op\":\"delete\",\"key\":\"%s\"}"));
-    assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
+    assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsString("key")).containsExactly(Numbered.key(1_000));
     EqualReplicas.assertAt(node);
   }
 

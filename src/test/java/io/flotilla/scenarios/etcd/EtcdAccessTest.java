@@ -146,7 +146,7 @@ class EtcdAccessTest {
 
       cluster.flotilla("access remove reader");
 
-      assertThat(stream.next().path("cancel_reason").asText())
+      assertThat(stream.next().path("cancel_reason").asString())
           .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
     }
   }

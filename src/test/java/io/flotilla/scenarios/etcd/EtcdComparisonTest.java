@@ -4,9 +4,6 @@ import static io.flotilla.scenarios.etcd.Messages.base64;
 import static io.flotilla.scenarios.etcd.WatchComparison.cancellationOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.wire.Method;
 import java.nio.file.Path;
@@ -21,6 +18,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends the same requests to a follower of Flotilla and to a real etcd, by gRPC and by JSON, and compares each answer and each event.
@@ -81,7 +81,7 @@ class EtcdComparisonTest {
 
     assertThat(ours).isEqualTo(Messages.parse("""
         {"grpc_code":4,"code":4,"http_code":504,"http_status":"Gateway Timeout","message":"context deadline exceeded"}"""));
-    assertThat(errorOfALateWatch(theirJson, creation).fieldNames()).toIterable().isNotEmpty().allMatch(ours::has);
+    assertThat(errorOfALateWatch(theirJson, creation).propertyNames()).isNotEmpty().allMatch(ours::has);
   }
 
   private static JsonNode errorOfALateWatch(JsonClient client, String requests) {
@@ -239,7 +239,7 @@ class EtcdComparisonTest {
     String name = base64("queue");
     compare(Method.LEASE_GRANT, "{'ID':255,'TTL':3600}", false);
     for (boolean inJson : List.of(false, true)) {
-      String key = compare(Method.LOCK, "{'name':'%s','lease':255}".formatted(name), inJson).path("key").asText();
+      String key = compare(Method.LOCK, "{'name':'%s','lease':255}".formatted(name), inJson).path("key").asString();
       compare(Method.LOCK, "{'name':'%s','lease':255}".formatted(name), inJson);
       compare(Method.UNLOCK, "{'key':'%s'}".formatted(key), inJson);
       compare(Method.LEADER, "{'name':'%s'}".formatted(name), inJson);
@@ -280,7 +280,7 @@ class EtcdComparisonTest {
     floor = method == Method.COMPACT && ours.has("header")
         ? Messages.parse(json.replace('\'', '"')).path("revision").asLong()
         : floor;
-    outcomes.add(ours.has("message") ? ours.path("message").asText()
+    outcomes.add(ours.has("message") ? ours.path("message").asString()
         : method + Stream.of("more", "succeeded", "deleted").filter(ours::has).map(field -> " " + field)
             .collect(Collectors.joining()));
     return ours;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Bad requests, slow clients and floods, at one node with a small heap. */
 @Tag("slow")
@@ -103,7 +103,7 @@ class EtcdLimitsTest {
     HttpResponse<String> response = json.post(path, body);
 
     assertThat(response.statusCode()).isEqualTo(status);
-    assertThat(Messages.parse(response.body()).path("message").asText()).contains(message);
+    assertThat(Messages.parse(response.body()).path("message").asString()).contains(message);
     assertThat(revision()).isEqualTo(before);
   }
 
@@ -155,7 +155,7 @@ class EtcdLimitsTest {
 
     JsonNode answer = grpc.call(Method.RANGE, "{'key':'%s','range_end':'%s','sort_order':'DESCEND'}".formatted(base64("down/"), base64("down0")));
 
-    assertThat(answer.findValuesAsText("key")).isEqualTo(keys.reversed().stream().map(Messages::base64).toList());
+    assertThat(answer.findValuesAsString("key")).isEqualTo(keys.reversed().stream().map(Messages::base64).toList());
   }
 
   @Test
@@ -167,7 +167,7 @@ class EtcdLimitsTest {
 
     JsonNode answer = json.call(Method.RANGE, range);
 
-    assertThat(answer.findValuesAsText("key")).isEqualTo(keys.reversed().stream().limit(5).map(Messages::base64).toList());
+    assertThat(answer.findValuesAsString("key")).isEqualTo(keys.reversed().stream().limit(5).map(Messages::base64).toList());
     assertThat(answer.path("more").asBoolean()).isTrue();
     assertThat(answer.equals(grpc.call(Method.RANGE, range))).isTrue();
   }
@@ -179,7 +179,7 @@ class EtcdLimitsTest {
     List<JsonNode> responses = Stream.generate(stream::next).limit(MAX_WATCHERS + 1).toList();
     grpc.call(Method.PUT, putOf("w", 1));
 
-    assertThat(responses.getLast().path("cancel_reason").asText()).endsWith("etcdserver: too many requests");
+    assertThat(responses.getLast().path("cancel_reason").asString()).endsWith("etcdserver: too many requests");
     assertThat(Stream.generate(stream::next).limit(MAX_WATCHERS).map(event -> event.path("watch_id").asLong())
         .distinct()).hasSize(MAX_WATCHERS);
   }
@@ -285,7 +285,7 @@ class EtcdLimitsTest {
           .formatted(putOf("chunk/a", 100_000), putOf("chunk/b", 100_000), putOf("chunk/c", 100_000)));
       assertThat(nextChunk(in).path("events")).hasSize(3);
       grpc.call(Method.PUT, putOf("chunk/d", LARGE_BYTES));
-      assertThat(nextChunk(in).at("/events/0/kv/value").asText().equals(base64("v".repeat(LARGE_BYTES)))).isTrue();
+      assertThat(nextChunk(in).at("/events/0/kv/value").asString().equals(base64("v".repeat(LARGE_BYTES)))).isTrue();
     }
   }
 

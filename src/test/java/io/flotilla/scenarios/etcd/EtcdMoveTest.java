@@ -3,7 +3,6 @@ package io.flotilla.scenarios.etcd;
 import static io.flotilla.scenarios.etcd.Messages.base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Cli;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The way of keys from a real etcd into one cluster, and by a backup into another. */
 @Tag("slow")
@@ -79,7 +79,7 @@ class EtcdMoveTest {
     assertThat(all.path("kvs")).isEqualTo(original.path("kvs"));
     JsonNode lease = copy.call(Method.LEASE_TIME_TO_LIVE, "{'ID':7,'keys':true}");
     assertThat(lease.path("TTL").asLong()).isBetween(3_000L, 3_600L);
-    assertThat(lease.path("keys")).map(JsonNode::asText).containsExactly(base64("\0\377"));
+    assertThat(lease.path("keys")).map(JsonNode::asString).containsExactly(base64("\0\377"));
     GrpcClient.OpenCall stream =
         copy.open(Method.WATCH).send("{'create_request':{'key':'YQ==','start_revision':%d}}".formatted(formerRevision + 1));
     long revision = stream.next().path("header").path("revision").asLong();

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The probes, metrics and tools of etcd's operators on three nodes, and then on the last one. */
 @Tag("slow")

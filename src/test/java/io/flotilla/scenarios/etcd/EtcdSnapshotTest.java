@@ -4,7 +4,6 @@ import static io.flotilla.scenarios.etcd.Messages.base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.snapshot.BadSnapshotException;
 import io.flotilla.etcd.snapshot.SnapshotReader;
 import io.flotilla.etcd.store.Saved;
@@ -26,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Keys move from a real etcd to Flotilla and back, by snapshots and with etcd's own tools. */
 @Tag("slow")
@@ -189,11 +189,11 @@ class EtcdSnapshotTest {
 
   private static void expectEqual(GrpcClient copy, JsonNode original) {
     assertThat(copy.call(Method.RANGE, "{%s}".formatted(ALL)).path("kvs").equals(original.path("kvs"))).isTrue();
-    assertThat(copy.call(Method.LEASE_LEASES, "{}").findValuesAsText("ID")).containsExactlyInAnyOrder("7", "8");
+    assertThat(copy.call(Method.LEASE_LEASES, "{}").findValuesAsString("ID")).containsExactlyInAnyOrder("7", "8");
     JsonNode lease = copy.call(Method.LEASE_TIME_TO_LIVE, "{'ID':7,'keys':true}");
     assertThat(lease.path("grantedTTL").asLong()).isEqualTo(3_600);
     assertThat(lease.path("TTL").asLong()).isGreaterThan(3_000);
-    assertThat(lease.path("keys")).map(JsonNode::asText).containsExactly(base64("\0\377"));
+    assertThat(lease.path("keys")).map(JsonNode::asString).containsExactly(base64("\0\377"));
   }
 
   private static long revisionOf(JsonNode response) {

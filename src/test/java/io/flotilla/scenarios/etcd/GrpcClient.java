@@ -1,6 +1,5 @@
 package io.flotilla.scenarios.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
 import io.grpc.CallOptions;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** A client on grpc-java that sends any bytes. A response or an error is returned as JSON. */
 public final class GrpcClient implements AutoCloseable {

@@ -3,8 +3,6 @@ package io.flotilla.scenarios.etcd;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A client of the JSON gateway. Its JSON has single quotes. */
 public final class JsonClient implements AutoCloseable {
@@ -65,7 +65,7 @@ public final class JsonClient implements AutoCloseable {
   public Optional<String> get(String key) {
     JsonNode found = call(Method.RANGE, "{'key':'%s'}".formatted(Messages.base64(key))).path("kvs");
     return found.valueStream().findFirst()
-        .map(kv -> new String(Base64.getDecoder().decode(kv.path("value").asText()), ISO_8859_1));
+        .map(kv -> new String(Base64.getDecoder().decode(kv.path("value").asString()), ISO_8859_1));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.flotilla.scenarios.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.testing.Authority;
@@ -19,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** kube-apiserver and kube-controller-manager on loopback, with a client. Its JSON has single quotes. */
 final class Kubernetes implements AutoCloseable {

@@ -56,6 +56,6 @@ class KubernetesQuotaTest {
 
     kubernetes.complete("DELETE", path, "");
 
-    assertThat(kubernetes.complete("POST", path, object).at("/metadata/uid").asText()).isNotEmpty();
+    assertThat(kubernetes.complete("POST", path, object).at("/metadata/uid").asString()).isNotEmpty();
   }
 }

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A real Kubernetes begins on a real etcd, moves to three nodes of Flotilla, goes on while each of them is killed, and moves back. */
 @Tag("slow")
@@ -78,13 +78,13 @@ class KubernetesTest {
 
   private List<String> awaitPods(int count) {
     return Await.value(count + " pods", () -> Optional.of(kubernetes.complete("GET", "/api/v1/namespaces/default/pods", "").path("items"))
-        .filter(items -> items.size() == count)).valueStream().map(pod -> pod.path("metadata").path("uid").asText())
+        .filter(items -> items.size() == count)).valueStream().map(pod -> pod.path("metadata").path("uid").asString())
             .toList();
   }
 
   /** Returns the names of the objects that it has created. */
   private List<String> watchWhileEachNodeIsKilled(EtcdCluster cluster) {
-    String version = kubernetes.complete("GET", MAPS, "").path("metadata").path("resourceVersion").asText();
+    String version = kubernetes.complete("GET", MAPS, "").path("metadata").path("resourceVersion").asString();
     List<JsonNode> events = kubernetes.watch(MAPS + "?watch=true&resourceVersion=" + version);
     List<String> names = new ArrayList<>();
     for (String victim : cluster.nodes().ids()) {
@@ -102,7 +102,7 @@ class KubernetesTest {
     Await.until("the watch has all changes",
         () -> events.size() >= 2 * names.size() || events.toString().contains("ERROR"));
     assertThat(events).map(event ->
-        event.path("type").asText() + " " + event.path("object").path("metadata").path("name").asText())
+        event.path("type").asString() + " " + event.path("object").path("metadata").path("name").asString())
         .containsExactlyElementsOf(names.stream().flatMap(name -> Stream.of("ADDED " + name, "MODIFIED " + name)).toList());
     return names;
   }
@@ -112,10 +112,10 @@ class KubernetesTest {
     String next = "";
     do {
       JsonNode page = kubernetes.complete("GET", MAPS + "?limit=7&continue=" + next, "");
-      page.path("items").forEach(item -> names.add(item.path("metadata").path("name").asText()));
+      page.path("items").forEach(item -> names.add(item.path("metadata").path("name").asString()));
       assertThat(page.path("items").size()).isLessThanOrEqualTo(7);
       assertThat(page.path("metadata").path("remainingItemCount").asInt()).isEqualTo(3 * MAPS_IN_A_ROUND - names.size());
-      next = page.path("metadata").path("continue").asText();
+      next = page.path("metadata").path("continue").asString();
     } while (!next.isEmpty());
     return names;
   }

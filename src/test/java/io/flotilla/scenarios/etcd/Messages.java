@@ -3,14 +3,14 @@ package io.flotilla.scenarios.etcd;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.wire.JsonInput;
 import io.flotilla.etcd.wire.JsonOutput;
 import io.flotilla.etcd.wire.Method;
 import java.util.Base64;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Turns JSON with single quotes into requests, and responses into JSON that two servers should have in common. */
 final class Messages {
@@ -36,7 +36,7 @@ final class Messages {
       JsonNode node = JSON.readTree(json);
       node.findValues("header").forEach(header -> ((ObjectNode) header).retain("revision"));
       return node;
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       throw new AssertionError(json, malformed);
     }
   }

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.etcd;
 import static io.flotilla.scenarios.etcd.Messages.base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Compares Flotilla with a real etcd while the cache of the keys is complete, then partial, and then loses its room to leases. */
 @Tag("slow")

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.embedded.FlotillaNode;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What the probes of all ports and the operators' tools say about a node that runs, but is stalled or full. */
 @Tag("slow")
@@ -83,7 +83,7 @@ class SickNodeTest {
         n1.awaitRefusal(STALLED);
         awaitServing(health, "NOT_SERVING");
         Await.until("others lead all groups", () -> n2.json("GET", "/v1/groups", "").path("groups").valueStream()
-            .allMatch(group -> group.path("leader").asText().matches("n[23]")));
+            .allMatch(group -> group.path("leader").asString().matches("n[23]")));
         nodes.forEach(node -> node.expect("PUT", "/v1/kv/frozen", role));
         expectStalledProbes(n1);
         expectWarnedOperators(n2, n3);
@@ -179,7 +179,7 @@ class SickNodeTest {
       List.of("/health?exclude=NOSPACE", "/health?serializable=true", "/livez", "/readyz").forEach(path -> awaitProbe(path, "200"));
       List.of("/livez", "/readyz", "/readyz/traffic").forEach(path -> n1.expect("GET", path, ""));
       assertThat(etcd.call(Method.ALARM, "{}").path("alarms").toString()).contains("NOSPACE", Long.toString(N1));
-      assertThat(etcd.call(Method.STATUS, "{}").path("errors")).map(JsonNode::asText).contains("memberID:" + N1 + " alarm:NOSPACE ");
+      assertThat(etcd.call(Method.STATUS, "{}").path("errors")).map(JsonNode::asString).contains("memberID:" + N1 + " alarm:NOSPACE ");
       assertThat(etcd.call(Method.ALARM, disarm).toString()).contains("still full");
       awaitStatus(n1, 1, "n1: the store is full.");
       Await.until("a warning", () -> n1.log().lines().anyMatch(line -> line.matches(".*WARN.*the store is full.*")));
@@ -301,7 +301,7 @@ class SickNodeTest {
   }
 
   private static void awaitServing(GrpcClient.OpenCall health, String status) {
-    Await.until("gRPC's health is " + status, () -> health.next().path("status").asText().equals(status));
+    Await.until("gRPC's health is " + status, () -> health.next().path("status").asString().equals(status));
   }
 
   private void awaitProbe(String path, String start) {

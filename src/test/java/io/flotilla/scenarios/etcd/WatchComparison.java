@@ -2,10 +2,10 @@ package io.flotilla.scenarios.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import tools.jackson.databind.JsonNode;
 
 /** The same stream of watchers at Flotilla and at etcd. It adds what it has seen to the outcomes. */
 final class WatchComparison implements AutoCloseable {
@@ -30,7 +30,7 @@ final class WatchComparison implements AutoCloseable {
     List<JsonNode> answers = ours.ask(List.of(requests));
     assertThat(answers).as("%s: %s", name, List.of(requests)).isEqualTo(theirs.ask(List.of(requests)));
     answers.subList(0, answers.size() - 1).forEach(answer -> outcomes.add(
-        answer.path("cancel_reason").asText(answer.has("created") ? "created watcher" : "cancelled watcher")));
+        answer.path("cancel_reason").asString(answer.has("created") ? "created watcher" : "cancelled watcher")));
     return answers.getFirst();
   }
 

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.wire.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One stream of watchers, with all that each of them has received. Servers may join revisions into responses in

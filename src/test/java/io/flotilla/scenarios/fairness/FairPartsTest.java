@@ -90,7 +90,7 @@ class FairPartsTest {
     String body = "{\"key\":\"YQ==\"}";
     fill(() -> isServed(http, http.head("POST", "/v3/kv/range", greedy.token(), body.length()) + body));
     try (GrpcClient grpc = new GrpcClient(etcdPort)) {
-      String token = grpc.call(Method.AUTHENTICATE, "{'name':'quiet','password':'%s'}".formatted(quiet.token())).path("token").asText();
+      String token = grpc.call(Method.AUTHENTICATE, "{'name':'quiet','password':'%s'}".formatted(quiet.token())).path("token").asString();
       assertThat(grpc.call(Method.PUT, "{'key':'Yg=='}", "token", token).has("header")).isTrue();
     }
   }
@@ -102,7 +102,7 @@ class FairPartsTest {
       GrpcClient.OpenCall few = second.open(Method.WATCH, "token", quiet.token());
       assertThat(fill(() -> !many.send(WATCH).next().has("canceled"))).isEqualTo(LIMIT);
       assertThat(fill(() -> !few.send(WATCH).next().has("canceled"))).isEqualTo(LIMIT / 2);
-      assertThat(many.next().path("cancel_reason").asText()).contains("too many requests");
+      assertThat(many.next().path("cancel_reason").asString()).contains("too many requests");
     }
   }
 

@@ -4,7 +4,6 @@ import static io.flotilla.scenarios.fairness.Protocol.LARGE_BYTES;
 import static io.flotilla.scenarios.fairness.Protocol.SMALL_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.etcd.EtcdCluster;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The same crowds stall at each port of a node with access control, and an ordinary client must notice nothing. The time
@@ -77,7 +77,7 @@ class FairnessTest {
 
   private static String leaseOf(Login user, Http rest) throws Exception {
     String granted = rest.call("POST", "/v1/leases", user.token(), "{\"key\":\"lease\",\"ttl\":\"1h\"}");
-    return new ObjectMapper().readTree(granted).path("lease").asText();
+    return new ObjectMapper().readTree(granted).path("lease").asString();
   }
 
   @ParameterizedTest

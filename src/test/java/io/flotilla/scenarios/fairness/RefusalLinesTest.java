@@ -175,7 +175,7 @@ class RefusalLinesTest {
     List<Protocol> ports = List.of(new Rest(new Http(CLIENT, restPort), Map.of()), new Etcd(new Http(CLIENT, etcdPort)),
         new S3(new Http(CLIENT, s3Port)), zooKeeper);
     cluster.nodes().complete("n1", "PUT", "/v1/access/carol", "{'read':['other/']}");
-    String reader = cluster.nodes().expect(201, "POST", "/v1/access/carol/tokens", "{}").path("token").asText();
+    String reader = cluster.nodes().expect(201, "POST", "/v1/access/carol/tokens", "{}").path("token").asString();
     long beganNanos = System.nanoTime();
     try (Crowd sockets = new Crowd()) {
       Socket session = zooKeeper.session(sockets, alice);

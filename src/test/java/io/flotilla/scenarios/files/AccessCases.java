@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import tools.jackson.databind.JsonNode;
 
 /** A key that may read {@code in/} and write {@code out/} in one bucket, and all keys of the key-value store. */
 abstract class AccessCases extends BucketFixture {
@@ -37,7 +37,7 @@ abstract class AccessCases extends BucketFixture {
   void createKey() throws IOException {
     cluster.nodes().complete("n1", "PUT", "/v1/access/" + bucket, "{'read':['s3://%s/in/'],'write':['','s3://%1$s/out/']}".formatted(bucket));
     JsonNode created = cluster.nodes().expect(201, "POST", "/v1/access/" + bucket + "/s3-keys", "{}");
-    key = AwsBasicCredentials.create(created.path("id").asText(), created.path("secret").asText());
+    key = AwsBasicCredentials.create(created.path("id").asString(), created.path("secret").asString());
     limited = cluster.clientBuilder("n3").credentialsProvider(() -> key).build();
     List.of("in/a", "secret").forEach(name -> put(name, "old"));
   }

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
@@ -23,6 +22,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.utils.Md5Utils;
+import tools.jackson.databind.JsonNode;
 
 /** Gives each test an empty bucket, and clients of two nodes. {@link S3Test} runs the subclasses. */
 abstract class BucketFixture {
@@ -86,7 +86,7 @@ abstract class BucketFixture {
     cluster.nodes().complete("n1", "PUT", "/v1/access/" + bucket, permissions);
     try {
       JsonNode created = cluster.nodes().expect(201, "POST", "/v1/access/" + bucket + "/s3-keys", "{}");
-      AwsCredentials key = AwsBasicCredentials.create(created.path("id").asText(), created.path("secret").asText());
+      AwsCredentials key = AwsBasicCredentials.create(created.path("id").asString(), created.path("secret").asString());
       return cluster.clientBuilder("n3").credentialsProvider(() -> key).build();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
 
 /** One cluster goes through all failures, because each start of five nodes is costly. Clients write through n1. */
 @Tag("slow")
@@ -226,7 +226,7 @@ class FileFaultsTest {
   }
 
   private static JsonNode statusOf(String node) throws IOException {
-    return status().path("nodes").valueStream().filter(entry -> entry.path("id").asText().equals(node)).findAny().orElseThrow();
+    return status().path("nodes").valueStream().filter(entry -> entry.path("id").asString().equals(node)).findAny().orElseThrow();
   }
 
   private static void awaitThreeCopies() {

@@ -1,9 +1,6 @@
 package io.flotilla.scenarios.files;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.LocalCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +13,7 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import tools.jackson.databind.ObjectMapper;
 
 /** A cluster of {@code up --files}. Its clients have a static key and a region, so they contact nothing but the nodes. */
 public record FilesCluster(LocalCluster nodes) implements AutoCloseable {
@@ -30,13 +28,9 @@ public record FilesCluster(LocalCluster nodes) implements AutoCloseable {
   }
 
   public URI endpoint(String nodeId) {
-    try {
-      return new ObjectMapper().readTree(nodes.folder().resolve("nodes.json").toFile()).valueStream()
-          .filter(entry -> entry.path("id").asText().equals(nodeId))
-          .map(entry -> URI.create(entry.path("s3").asText())).findFirst().orElseThrow();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new ObjectMapper().readTree(nodes.folder().resolve("nodes.json")).valueStream()
+        .filter(entry -> entry.path("id").asString().equals(nodeId))
+        .map(entry -> URI.create(entry.path("s3").asString())).findFirst().orElseThrow();
   }
 
   /** The key that {@code up} has created. It may write all buckets. */

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.scenarios.batch.Books;
 import io.flotilla.scenarios.batch.JobJar;
 import io.flotilla.scenarios.batch.JobRun;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Jobs on {@code s3://}, compared with the same jobs on folders. The kills come last, so only one node has to restart. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -122,7 +122,7 @@ class ObjectJobsTest {
     BUILT_IN.forEach(name -> runs.add(submit(job(name, "s3://data/books/*", "s3://data/%s/%s".formatted(output, name)))));
     cluster.nodes().kill(victim.get());
     Files.delete(gate);
-    runs.stream().map(JobRun::awaitEnd).forEach(job -> assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("succeeded"));
+    runs.stream().map(JobRun::awaitEnd).forEach(job -> assertThat(job.path("state").asString()).as(job.toString()).isEqualTo("succeeded"));
     for (String name : BUILT_IN) {
       assertThat(objectsIn(output + "/" + name)).isEqualTo(filesIn(name));
     }

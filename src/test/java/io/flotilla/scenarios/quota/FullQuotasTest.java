@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.client.Entry;
 import io.flotilla.client.Family;
 import io.flotilla.client.Flotilla;
@@ -53,6 +51,8 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** In each service, a client fills a quota while another one writes on. A deletion makes room again. */
 @Tag("slow")
@@ -98,7 +98,7 @@ class FullQuotasTest {
   private static void awaitState(String prefix, Predicate<JsonNode> holds) {
     nodes.ids().forEach(id -> Await.until(id + " knows the state of " + prefix, () ->
         new ObjectMapper().readTree(nodes.get(id, "/v1/quotas").body()).path("quotas").valueStream().anyMatch(quota ->
-            quota.path("prefix").asText().equals(prefix) && quota.path("counted").asBoolean() && holds.test(quota))));
+            quota.path("prefix").asString().equals(prefix) && quota.path("counted").asBoolean() && holds.test(quota))));
   }
 
   private static void assertThatItIsRefused(ThrowingCallable write, String text) {

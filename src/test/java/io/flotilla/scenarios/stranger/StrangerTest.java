@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -43,6 +40,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Another account of the machine visits a cluster that {@code up} has started with all services and default settings. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -183,7 +183,7 @@ class StrangerTest {
   }
 
   private List<Integer> portsForNodes() throws IOException, InterruptedException {
-    String forClients = Stream.of("http", "etcd", "zookeeper", "s3").map(name -> n1.path(name).asText().replaceFirst(".*:", ""))
+    String forClients = Stream.of("http", "etcd", "zookeeper", "s3").map(name -> n1.path(name).asString().replaceFirst(".*:", ""))
         .collect(Collectors.joining("|"));
     return Pattern.compile(":(\\d+) .*pid=%d,".formatted(cluster.pid("n1"))).matcher(succeed("ss -Hltnp")).results()
         .map(listening -> listening.group(1)).filter(port -> !port.matches(forClients)).map(Integer::valueOf).toList();
@@ -193,7 +193,7 @@ class StrangerTest {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of(java(), "-XX:TieredStopAtLevel=1", "-cp", "visitor:visitor/*", "-Dflotilla.kv.request-timeout=15s",
         "-Dtarget.account=" + account, "-Dtarget.marker=" + folder.resolve(account), "-Dtarget.file=" + folder.resolve("secret")));
-    Stream.of("http", "zookeeper", "s3", "remoting").forEach(name -> command.add("-Dtarget.%s=%s".formatted(name, n1.path(name).asText())));
+    Stream.of("http", "zookeeper", "s3", "remoting").forEach(name -> command.add("-Dtarget.%s=%s".formatted(name, n1.path(name).asString())));
     command.add(Visitor.class.getName());
     Cli.Result result = Cli.run(new ProcessBuilder(command).directory(folder.toFile()));
     assertThat(result.status()).as("%s", result).isZero();
@@ -201,7 +201,7 @@ class StrangerTest {
   }
 
   private void createPrivateZnode() throws Exception {
-    ZooKeeper client = new ZooKeeper(n1.path("zookeeper").asText(), 30_000, _ -> {});
+    ZooKeeper client = new ZooKeeper(n1.path("zookeeper").asString(), 30_000, _ -> {});
     try {
       client.addAuthInfo("digest", "owner:password".getBytes(UTF_8));
       client.create("/private", "secret".getBytes(UTF_8), ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.stranger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -20,6 +19,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A program that tries each way into a local cluster, with every credential of the cluster's folder that it can read. It prints the

@@ -1,7 +1,5 @@
 package io.flotilla.scenarios.traffic;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Converts calls to HTTP requests, and responses to outcomes. */
 final class KvHttp {
@@ -63,10 +63,10 @@ final class KvHttp {
       }
       JsonNode body = JSON.readTree(response.body());
       for (JsonNode item : body.required("items")) {
-        found.put(item.required("key").asText(), new Outcome.Found(new String(item.required("value").binaryValue(),
+        found.put(item.required("key").asString(), new Outcome.Found(new String(item.required("value").binaryValue(),
             StandardCharsets.UTF_8), item.required("version").asLong()));
       }
-      String next = body.path("cursor").asText("");
+      String next = body.path("cursor").asString("");
       cursor = next.isEmpty() ? "" : "&cursor=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
     } while (!cursor.isEmpty());
     return Optional.of(found);
@@ -102,7 +102,7 @@ final class KvHttp {
   /** Checks that the problem document states the same outcome as the status code. */
   private static Outcome problem(HttpResponse<String> response, String stated, Outcome outcome) throws IOException {
     JsonNode problem = JSON.readTree(response.body());
-    if (!problem.path("outcome").asText().equals(stated)) {
+    if (!problem.path("outcome").asString().equals(stated)) {
       throw new AssertionError("%d is \"%s\", and not: %s".formatted(response.statusCode(), stated, problem));
     }
     return outcome;

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** All tests share one node with two groups, access control, and small limits. Each test has its own prefix. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -46,12 +46,12 @@ class ExportAndImportTest {
         "flotilla.cluster.balance=off", "flotilla.kv.max-value-size=" + MAX_VALUE_BYTES,
         "flotilla.http.max-batch-size=100000");
     cluster.expect(200, "PUT", "/v1/access/importer", "{'write':['t/']}");
-    token = cluster.expect(201, "POST", "/v1/access/importer/tokens", "{}").path("token").asText();
+    token = cluster.expect(201, "POST", "/v1/access/importer/tokens", "{}").path("token").asString();
     JsonNode shard = cluster.expect(200, "GET", "/v1/shards?key=t/all/5", "").at("/shards/0");
     JsonNode halves =
-        cluster.expect(200, "POST", "/v1/shards/%s/split".formatted(shard.path("id").asText()), "{'at':'t/all/5'}");
-    cluster.complete("n1", "POST", "/v1/shards/%s/move".formatted(halves.findValuesAsText("id").getLast()),
-        "{\"group\":\"%s\"}".formatted(shard.path("group").asText().equals("g1") ? "g2" : "g1"));
+        cluster.expect(200, "POST", "/v1/shards/%s/split".formatted(shard.path("id").asString()), "{'at':'t/all/5'}");
+    cluster.complete("n1", "POST", "/v1/shards/%s/move".formatted(halves.findValuesAsString("id").getLast()),
+        "{\"group\":\"%s\"}".formatted(shard.path("group").asString().equals("g1") ? "g2" : "g1"));
   }
 
   @AfterAll
@@ -114,8 +114,8 @@ class ExportAndImportTest {
     } finally {
       Cli.script(folder, "./flotilla down --data restored; ./flotilla down --data open");
     }
-    String lease = cluster.expect(200, "GET", "/v1/kv?prefix=t/again/&delimiter=%7C", "").at("/items/1/lease").asText();
-    assertThat(cluster.expect(200, "GET", "/v1/leases/" + lease, "").path("ttl").asText()).matches("4\\d{7}ms|4\\d{4}s|7\\d\\dm");
+    String lease = cluster.expect(200, "GET", "/v1/kv?prefix=t/again/&delimiter=%7C", "").at("/items/1/lease").asString();
+    assertThat(cluster.expect(200, "GET", "/v1/leases/" + lease, "").path("ttl").asString()).matches("4\\d{7}ms|4\\d{4}s|7\\d\\dm");
   }
 
   @Test

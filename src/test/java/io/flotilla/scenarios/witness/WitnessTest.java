@@ -2,8 +2,6 @@ package io.flotilla.scenarios.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.scenarios.cluster.Await;
@@ -38,6 +36,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The failures of two data nodes and a witness. All data contains a marker, which must never reach the witness. */
 @Tag("slow")
@@ -112,7 +112,7 @@ class WitnessTest {
   @Test
   void writesGoOnWithoutTheWitnessWhichThenCatchesUpByASnapshot() {
     cluster.kill(WITNESS);
-    Await.until("the witness is missed", () -> json(leader, "/v1/cluster").findValuesAsText("state").contains("unreachable"));
+    Await.until("the witness is missed", () -> json(leader, "/v1/cluster").findValuesAsString("state").contains("unreachable"));
     long snapshots = snapshotsOfWitness();
     long known = cluster.replicaNumber("g1", leader, "lastIndex");
     write(leader);
@@ -134,7 +134,7 @@ class WitnessTest {
 
     assertValue(standby, written.getFirst());
     write(standby);
-    assertThat(awaitFailover(standby, "waiting").path("leader").asText()).isEqualTo(standby);
+    assertThat(awaitFailover(standby, "waiting").path("leader").asString()).isEqualTo(standby);
   }
 
   @Test
@@ -143,7 +143,7 @@ class WitnessTest {
 
     String path = write(leader);
     assertThat(cluster.get(standby, path).statusCode()).isEqualTo(503);
-    assertThat(awaitFailover(WITNESS, "waiting").path("leader").asText()).isEqualTo(leader);
+    assertThat(awaitFailover(WITNESS, "waiting").path("leader").asString()).isEqualTo(leader);
   }
 
   @Test
@@ -156,7 +156,7 @@ class WitnessTest {
     cluster.kill(leader);
     cluster.restart(standby);
     Await.until("the standby asks for votes", () -> cluster.get(standby, "/livez").statusCode() == 200
-        && json(WITNESS, "/v1/groups/g1").findValuesAsText("role").contains("pre-candidate"));
+        && json(WITNESS, "/v1/groups/g1").findValuesAsString("role").contains("pre-candidate"));
     assertThat(cluster.get(standby, path).statusCode()).isEqualTo(503);
   }
 
@@ -170,9 +170,9 @@ class WitnessTest {
       s3.putObject(put -> put.bucket("books").key("text"), RequestBody.fromString((MARKER + " is a word\n").repeat(10_000)));
     }
     String job = cluster.expect(202, "POST", "/v1/mapreduce/jobs",
-        "{'job':'wordcount','input':['s3://books/text'],'output':'s3://books/counts'}").path("id").asText();
+        "{'job':'wordcount','input':['s3://books/text'],'output':'s3://books/counts'}").path("id").asString();
 
-    Await.until("the job has succeeded", () -> json(WITNESS, "/v1/mapreduce/jobs/" + job).path("state").asText().equals("succeeded"));
+    Await.until("the job has succeeded", () -> json(WITNESS, "/v1/mapreduce/jobs/" + job).path("state").asString().equals("succeeded"));
     assertThat(cluster.expect(200, "GET", "/v1/files", "").path("shortChains").asInt(-1)).isZero();
     assertThat(cluster.get(WITNESS, "/metrics").body()).contains("flotilla_raft_term").doesNotContain("flotilla_zookeeper_znodes");
     assertOnlyDataNodesHave("znode" + MARKER);
@@ -186,7 +186,7 @@ class WitnessTest {
 
     assertThat(cluster.expect(200, "GET", "/v1/nodes/" + WITNESS, "").path("witness").asBoolean()).isTrue();
     JsonNode all = cluster.expect(200, "GET", "/v1/cluster", "");
-    assertThat(all.findParents("witness")).extracting(node -> node.path("zone").asText()).containsExactly("c");
+    assertThat(all.findParents("witness")).extracting(node -> node.path("zone").asString()).containsExactly("c");
     assertThat(all.findValues("voters")).hasSize(4).allMatch(voters -> voters.toString().contains(WITNESS));
     Cli.until(status -> status.out().matches("(?s).*FAILOVER.*ready.*"), folder, "status", "--endpoint", cluster.url(WITNESS).toString());
   }
@@ -206,7 +206,7 @@ class WitnessTest {
     LINKS.setCut(false);
     cluster.restart(cluster.ids().stream().filter(id -> !cluster.aliveIds().contains(id)).toList());
     cluster.awaitReady(cluster.ids());
-    Await.until("all groups are ready", () -> Collections.frequency(json("n1", "/v1/groups").findValuesAsText("failover"), "ready") == 4);
+    Await.until("all groups are ready", () -> Collections.frequency(json("n1", "/v1/groups").findValuesAsString("failover"), "ready") == 4);
   }
 
   /** Returns the path of a new key. The path is also its value. */
@@ -224,7 +224,7 @@ class WitnessTest {
 
   private static JsonNode awaitFailover(String asked, String state) {
     return Await.value("a failover that is " + state,
-        () -> Optional.of(json(asked, "/v1/groups/g1")).filter(group -> group.path("failover").asText().equals(state)));
+        () -> Optional.of(json(asked, "/v1/groups/g1")).filter(group -> group.path("failover").asString().equals(state)));
   }
 
   private static JsonNode json(String node, String path) throws IOException {

@@ -2,11 +2,6 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
@@ -22,6 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Compares requests and answers with the OpenAPI description. The published schemas allow further fields, so that
@@ -50,7 +49,7 @@ public final class ApiContract {
   private record Resource(PathTemplate template, JsonNode item) {
     static Resource of(String path, JsonNode item) {
       String template = parametersOf(item).filter(parameter -> parameter.has("x-with-slashes"))
-          .map(parameter -> "{" + parameter.get("name").asText())
+          .map(parameter -> "{" + parameter.get("name").asString())
           .reduce(path, (text, start) -> text.replace(start + "}", start + "...}"));
       return new Resource(PathTemplate.of(template), item);
     }
@@ -64,7 +63,7 @@ public final class ApiContract {
     RESOURCES.forEach(resource -> resource.item.forEachEntry((method, operation) -> {
       if (operation.has("responses")) {
         JsonNode security = operation.required("security");
-        String need = security.isEmpty() ? "nothing" : security.at("/0/token/0").asText("name");
+        String need = security.isEmpty() ? "nothing" : security.at("/0/token/0").asString("name");
         lines.add("%s %s %s".formatted(method.toUpperCase(Locale.ROOT), resource.template, need));
       }
     }));
@@ -105,8 +104,8 @@ public final class ApiContract {
   }
 
   private static List<String> faultsOfRequest(JsonNode operation, Request request) {
-    List<String> described = parametersOf(operation).filter(parameter -> parameter.get("in").asText().equals("query"))
-        .map(parameter -> parameter.get("name").asText()).toList();
+    List<String> described = parametersOf(operation).filter(parameter -> parameter.get("in").asString().equals("query"))
+        .map(parameter -> parameter.get("name").asString()).toList();
     Stream<String> ofQuery = Stream.of(Target.parse(request.target).query().split("&", -1))
         .map(pair -> pair.split("=", 2)[0]).filter(name -> !name.isEmpty() && !described.contains(name))
         .map(name -> "the query parameter %s is not described".formatted(name));
@@ -155,10 +154,10 @@ public final class ApiContract {
     Schema schema = SCHEMAS.computeIfAbsent(described, node -> {
       JsonNode closed = parse(node.toString().replace(COMPONENTS, ID + DEFS));
       close(closed);
-      return REGISTRY.getSchema(closed.toString());
+      return REGISTRY.getSchema(closed);
     });
     // The validator has Jackson 3, so it gets text, not our nodes.
-    return schema.validate(parse(body).toString(), InputFormat.JSON).stream().map(error -> what + " at " + error);
+    return schema.validate(parse(body)).stream().map(error -> what + " at " + error);
   }
 
   private static Stream<JsonNode> parametersOf(JsonNode pathOrOperation) {
@@ -166,7 +165,7 @@ public final class ApiContract {
   }
 
   private static JsonNode resolved(JsonNode node) {
-    return node.has("$ref") ? DOCUMENT.requiredAt(node.get("$ref").asText().substring(1)) : node;
+    return node.has("$ref") ? DOCUMENT.requiredAt(node.get("$ref").asString().substring(1)) : node;
   }
 
   /** The validator gets only the schemas, because it warns about the other keywords of an OpenAPI document. */
@@ -189,7 +188,7 @@ public final class ApiContract {
   private static JsonNode parse(String json) {
     try {
       return JSON.readTree(json);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new AssertionError("not JSON: " + json, e);
     }
   }

@@ -1,6 +1,5 @@
 package io.flotilla.backup.contents;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupSummary;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a verified backup has, or what a restore has taken from it. */
 public record Contents(BackupSummary summary, FileTally files, Set<String> leftOut) {

@@ -1,7 +1,5 @@
 package io.flotilla.backup.contents;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.codec.MalformedException;
@@ -13,6 +11,8 @@ import io.flotilla.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Counts the buckets and versions of a backup, as its records pass. */
 public final class FileTally {

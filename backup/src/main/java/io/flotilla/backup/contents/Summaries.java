@@ -1,13 +1,13 @@
 package io.flotilla.backup.contents;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.text.Quantities;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Describes the parts that a backup has as lines of their own. */
 public final class Summaries {

@@ -2,9 +2,8 @@ package io.flotilla.backup.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.Fields;
 import io.flotilla.cluster.backup.PartialBackup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,6 +19,10 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The file that makes a backup exist: a line of JSON, and a line with its SHA-256.
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 public record Manifest(String id, String contents, JsonNode summary, long writtenBytes, String dataSha256,
     String indexSha256, SortedMap<String, Long> packs) {
   static final String FOLDER = "backups/";
-  static final ObjectMapper JSON = new ObjectMapper();
+  static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -100,10 +103,10 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
   }
 
   private List<String> namesAt(String field) {
-    return summary.path(field).valueStream().map(JsonNode::asText).toList();
+    return summary.path(field).valueStream().map(JsonNode::asString).toList();
   }
 
-  byte[] toBytes() throws IOException {
+  byte[] toBytes() {
     byte[] line = (JSON.writeValueAsString(this) + "\n").getBytes(UTF_8);
     return ByteBuffer.allocate(line.length + END_BYTES).put(line).put(endOf(line)).array();
   }
@@ -113,11 +116,15 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
     if (!Arrays.equals(endOf(line), Arrays.copyOfRange(bytes, line.length, bytes.length))) {
       throw new DamagedException(nameOf(id), false);
     }
-    Manifest manifest = JSON.readValue(line, Manifest.class);
-    if (!manifest.id.equals(id)) {
-      throw new DamagedException(nameOf(id), false);
+    try {
+      Manifest manifest = JSON.readValue(line, Manifest.class);
+      if (!manifest.id.equals(id)) {
+        throw new DamagedException(nameOf(id), false);
+      }
+      return manifest;
+    } catch (JacksonException unknown) {
+      throw new IOException("%s: %s".formatted(nameOf(id), Fields.reasonOf(unknown)), unknown);
     }
-    return manifest;
   }
 
   private static byte[] endOf(byte[] line) {

@@ -2,8 +2,6 @@ package io.flotilla.backup.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.text.Printable;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The backups of one cluster in a {@link Storage}.
@@ -75,17 +75,17 @@ public record Repository(Storage storage) implements Closeable {
       root = Manifest.JSON.readTree(plainRoot());
     } catch (NoSuchFileException _) {
       return Optional.empty();
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       root = Manifest.JSON.createObjectNode();
     }
-    if (!root.path("flotilla").asText().equals("repository")) {
+    if (!root.path("flotilla").asString("").equals("repository")) {
       throw damagedRoot();
     }
-    if (root.path("format").asInt() != FORMAT) {
+    if (root.path("format").asInt(0) != FORMAT) {
       throw new CommandFailedException("%s has format %d, but this version reads only format %d; use a newer version of Flotilla"
-          .formatted(storage, root.path("format").asInt(), FORMAT));
+          .formatted(storage, root.path("format").asInt(0), FORMAT));
     }
-    return Optional.of(root.path("cluster").asText());
+    return Optional.of(root.path("cluster").asString(""));
   }
 
   /** Each command reads this first, so none changes anything with a wrong or missing key. */

@@ -101,7 +101,7 @@ public record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) i
 
   /** The id of the backup with this SHA-256, if it is in the same repository. */
   Optional<String> idOf(String sha256) throws IOException {
-    return newestWhere(manifest -> manifest.summary().path("sha256").asText().equals(sha256));
+    return newestWhere(manifest -> manifest.summary().path("sha256").asString().equals(sha256));
   }
 
   private Optional<String> newestWhere(Predicate<Manifest> fits) throws IOException {

@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.DatedChange;
 import io.flotilla.cli.common.Endpoints;
@@ -24,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla access}: names, permissions and tokens. */
 @Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Manages the users of the REST API, etcd's port and the S3 port.",
@@ -58,7 +58,7 @@ public final class AccessCommand {
     }
 
     private static Stream<String> droppedPrefixes(JsonNode user, String kind, List<String> kept) {
-      return user.path(kind).valueStream().filter(old -> kept.stream().noneMatch(prefix -> covers(prefix, old.asText())))
+      return user.path(kind).valueStream().filter(old -> kept.stream().noneMatch(prefix -> covers(prefix, old.asString())))
           .map(old -> kind + " " + old);
     }
 
@@ -72,7 +72,7 @@ public final class AccessCommand {
   void list(@Mixin AdminRequests cluster) throws IOException {
     JsonNode access = cluster.send(Request.get(path("access")));
     Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
-    access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
+    access.path("names").forEach(name -> table.row(name.path("name").asString(), permissionsOf(name), name.path("tokens").valueStream()
         .map(AccessCommand::describe).collect(Collectors.joining(", "))));
     cluster.print(access, table.text()
         + (access.path("accessControl").asBoolean() ? "" : "\nThis node also serves callers without a token: flotilla.access is not on."));
@@ -84,7 +84,7 @@ public final class AccessCommand {
       @Option(names = "--replace", description = "let an existing user lose the permissions that are not named") boolean mayDrop)
       throws IOException {
     DatedChange change = cluster.ofNames();
-    List<String> dropped = change.state().path("names").valueStream().filter(user -> user.path("name").asText().equals(name))
+    List<String> dropped = change.state().path("names").valueStream().filter(user -> user.path("name").asString().equals(name))
         .flatMap(user -> may.droppedFrom(user).stream()).toList();
     if (!dropped.isEmpty() && !mayDrop) {
       throw new CommandFailedException("the user %s exists, and would lose: %s. Name these too, or add --replace. For another token, use 'access token'"
@@ -105,7 +105,7 @@ public final class AccessCommand {
   @Command(name = "remove", description = "Removes a user and its tokens. Its certificates no longer work either.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
     DatedChange change = cluster.ofNames();
-    if (!change.state().path("names").findValuesAsText("name").contains(name)) { // The node could take the request for a repeated one.
+    if (!change.state().path("names").findValuesAsString("name").contains(name)) { // The node could take the request for a repeated one.
       throw new CommandFailedException("the user %s does not exist".formatted(name));
     }
     cluster.print(Endpoints.ok(change.send(Request.of("DELETE", path("access", name)))), name + " is removed.");
@@ -119,7 +119,7 @@ public final class AccessCommand {
       throws IOException {
     JsonNode created = cluster.send(Request.json("POST", path("access", name, s3 ? "s3-keys" : "tokens"),
         expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
-    cluster.print(created, s3 ? profileOf(created) : created.path("token").asText());
+    cluster.print(created, s3 ? profileOf(created) : created.path("token").asString());
     cluster.warnIfOpen();
   }
 
@@ -144,20 +144,20 @@ public final class AccessCommand {
   void revoke(@Mixin AdminRequests cluster,
       @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET, or the access key id") String id) throws IOException {
     DatedChange change = cluster.ofNames();
-    String name = change.state().path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(id))
-        .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
+    String name = change.state().path("names").valueStream().filter(entry -> entry.findValuesAsString("id").contains(id))
+        .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asString();
     JsonNode revoked = Endpoints.ok(change.send(Request.of("DELETE", path("access", name, "tokens", id))));
     cluster.print(revoked, "The token %s of %s is revoked.".formatted(id, name));
     cluster.warnIfOpen();
   }
 
   private static String profileOf(JsonNode key) {
-    return CredentialsFile.textOf(new ClientKey(key.path("id").asText(), key.path("secret").asText())).strip();
+    return CredentialsFile.textOf(new ClientKey(key.path("id").asString(), key.path("secret").asString())).strip();
   }
 
   private static String describe(JsonNode token) {
-    return token.path("id").asText() + (token.path("s3").asBoolean() ? " (S3)" : "")
-        + (token.hasNonNull("expires") ? " until " + token.path("expires").asText() : "");
+    return token.path("id").asString() + (token.path("s3").asBoolean() ? " (S3)" : "")
+        + (token.hasNonNull("expires") ? " until " + token.path("expires").asString() : "");
   }
 
   private static String permissionsOf(JsonNode name) {

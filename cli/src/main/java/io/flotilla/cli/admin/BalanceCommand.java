@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
@@ -14,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla balance}: the planner's plan. */
 @Command(name = "balance", preprocessor = AdminRequests.ShowByDefault.class,
@@ -42,9 +42,9 @@ public final class BalanceCommand {
   /** An empty line and a table of the steps with these subjects. Empty if there are none. */
   static Optional<String> steps(JsonNode balance, Predicate<String> subjects) {
     List<JsonNode> steps = Stream.of("waiting", "planned").flatMap(list -> balance.path(list).valueStream())
-        .filter(step -> subjects.test(step.path("subject").asText())).toList();
+        .filter(step -> subjects.test(step.path("subject").asString())).toList();
     Tables table = new Tables("CHANGE", "REASON", "WAITS BECAUSE");
-    steps.forEach(step -> table.row(step.path("change").asText(), step.path("reason").asText(), step.path("waitingFor").asText("-")));
+    steps.forEach(step -> table.row(step.path("change").asString(), step.path("reason").asString(), step.path("waitingFor").asString("-")));
     return steps.isEmpty() ? Optional.empty() : Optional.of("%n%n%s".formatted(table.text()));
   }
 }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
@@ -21,6 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla check}: runs the consistency check of one group after the other. */
 @Command(name = "check",
@@ -55,7 +55,7 @@ public final class CheckReplicasCommand implements Callable<Integer> {
     for (String groupId : group.isPresent() ? List.of(group.get()) : allGroups(retries)) {
       JsonNode verdict = verdictIn(check(retries, groupId));
       print(verdict);
-      areAllEqual &= verdict.path("outcome").asText().equals("equal");
+      areAllEqual &= verdict.path("outcome").asString().equals("equal");
     }
     return areAllEqual ? 0 : 1;
   }
@@ -63,7 +63,7 @@ public final class CheckReplicasCommand implements Callable<Integer> {
   /** Asks the registry, because a node's own list can lack groups. */
   private static List<String> allGroups(Retries retries) throws IOException {
     JsonNode registry = Endpoints.ok(retries.send(Request.get(AdminRequests.path("registry"))));
-    return registry.required("groups").valueStream().map(JsonNode::asText).toList();
+    return registry.required("groups").valueStream().map(JsonNode::asString).toList();
   }
 
   /** It needs no pause, because the node holds each request until there is news. The progress is that of the slowest replica. */
@@ -90,9 +90,9 @@ public final class CheckReplicasCommand implements Callable<Integer> {
   }
 
   private void print(JsonNode verdict) {
-    String prefix = verdict.path("outcome").asText().equals("failed") ? "the check has failed: " : "";
+    String prefix = verdict.path("outcome").asString().equals("failed") ? "the check has failed: " : "";
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? verdict.toString() : "%s: %s%s.".formatted(verdict.path("group").asText(), prefix, verdict.path("text").asText()));
+    out.println(json ? verdict.toString() : "%s: %s%s.".formatted(verdict.path("group").asString(), prefix, verdict.path("text").asString()));
     out.flush();
   }
 }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla console}: logs a browser in with a one-time link, so that the command's own token never reaches the browser. */
 @Command(name = "console", description = "Opens a node's console in the browser, and logs in with this command's token. "
@@ -47,6 +47,6 @@ public final class ConsoleCommand implements Callable<Integer> {
     JsonNode link = Endpoints.ok(cluster.sendToNewer(Request.of("POST", AdminRequests.path("session", "links"))));
     spec.commandLine().getErr().printf("This link logs one browser in, within %d minutes:%n",
         Duration.ofMillis(link.path("ttlMillis").asLong()).toMinutes()).flush();
-    return cluster.answeringNode().resolve("/#login?token=" + Endpoints.encode(link.path("token").asText()));
+    return cluster.answeringNode().resolve("/#login?token=" + Endpoints.encode(link.path("token").asString()));
   }
 }

@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.DatedChange;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -16,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla groups}: Raft groups, their members and leaders. */
 @Command(name = "groups", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows, adds, removes and changes Raft groups.")
@@ -33,7 +33,7 @@ public final class GroupsCommand {
       @Option(names = "--replicas", split = ",", paramLabel = "NODE", description = "pin it to these nodes (default: the cluster chooses)")
       List<String> replicas) throws IOException {
     JsonNode added = cluster.begin(Request.json("POST", path("groups"), replicas == null ? Map.of("id", group) : Map.of("id", group, "replicas", replicas)));
-    cluster.print(added, "%s runs on %s.".formatted(group, added.path("voters").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "))));
+    cluster.print(added, "%s runs on %s.".formatted(group, added.path("voters").valueStream().map(JsonNode::asString).collect(Collectors.joining(", "))));
   }
 
   @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
@@ -42,8 +42,8 @@ public final class GroupsCommand {
       boolean deleteData) throws IOException {
     Request removal = Request.of("DELETE", path("groups", group) + (deleteData ? "?deleteData=true" : ""));
     DatedChange change = cluster.ofRegistry();
-    List<String> groups = change.state().path("groups").valueStream().map(JsonNode::asText).toList();
-    boolean isBeingRemoved = change.state().path("removing").valueStream().map(JsonNode::asText).anyMatch(group::equals);
+    List<String> groups = change.state().path("groups").valueStream().map(JsonNode::asString).toList();
+    boolean isBeingRemoved = change.state().path("removing").valueStream().map(JsonNode::asString).anyMatch(group::equals);
     if (!groups.isEmpty() && !groups.contains(group) && !isBeingRemoved) { // The node could take the request for a repeated one.
       throw new CommandFailedException("group %s does not exist; existing groups: %s".formatted(group, groups));
     }

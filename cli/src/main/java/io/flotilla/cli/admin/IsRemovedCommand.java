@@ -1,12 +1,12 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code flotilla nodes is-removed}: the step before a script discards a node. */
 @Command(name = "is-removed", footer = {"", Question.EXIT_STATUS},

@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla log-level}: temporary log levels. */
 @Command(name = "log-level", preprocessor = AdminRequests.ShowByDefault.class,
@@ -44,10 +44,10 @@ public final class LogLevelCommand {
 
   private static String describe(JsonNode node) {
     String changes = node.path("changes").valueStream()
-        .map(change -> "%n  %s: %s until %s".formatted(change.path("logger").asText(), change.path("level").asText(),
-            change.path("until").asText()))
+        .map(change -> "%n  %s: %s until %s".formatted(change.path("logger").asString(), change.path("level").asString(),
+            change.path("until").asString()))
         .collect(Collectors.joining());
-    return "%s: configured level %s%s".formatted(node.path("id").asText(), node.path("configured").asText(),
+    return "%s: configured level %s%s".formatted(node.path("id").asString(), node.path("configured").asString(),
         changes.isEmpty() ? ", no changes" : changes);
   }
 }

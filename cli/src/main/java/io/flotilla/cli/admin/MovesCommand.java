@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla moves}: the moves of shards. */
 @Command(name = "moves", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and cancels shard moves.")
@@ -22,9 +22,9 @@ public final class MovesCommand {
     for (JsonNode move : moves.path("moves")) {
       String copied = move.hasNonNull("copiedBytes") ? Quantities.bytes(move.path("copiedBytes").asLong()) : "unknown";
       String total = move.hasNonNull("totalBytes") ? " of " + Quantities.bytes(move.path("totalBytes").asLong()) : "";
-      table.row(move.path("number"), move.path("shard").asText(), move.path("from").asText(), move.path("to").asText(), move.path("phase").asText(),
+      table.row(move.path("number"), move.path("shard").asString(), move.path("from").asString(), move.path("to").asString(), move.path("phase").asString(),
           copied + total, move.hasNonNull("stallMillis") ? move.path("stallMillis") + " ms" : "-",
-          move.path("waitingFor").asText(move.path("problem").asText("-")));
+          move.path("waitingFor").asString(move.path("problem").asString("-")));
     }
     cluster.print(moves, table.text() + BalanceCommand.steps(cluster.send(Request.get(path("balance"))), "shard"::equals).orElse(""));
   }

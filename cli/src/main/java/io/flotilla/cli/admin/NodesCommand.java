@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla nodes}: the nodes of a cluster, and what each of them waits for. */
 @Command(name = "nodes", preprocessor = AdminRequests.ShowByDefault.class,
@@ -28,11 +28,11 @@ public final class NodesCommand {
     JsonNode nodes = cluster.send(Request.get(path("nodes")));
     Tables table = new Tables("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "FREE", "WAITING");
     for (JsonNode node : nodes.path("nodes")) {
-      String zone = node.path("zone").asText();
+      String zone = node.path("zone").asString();
       int more = node.path("waiting").size() - 1;
-      table.row(node.path("id").asText(), zone.isEmpty() ? "-" : zone, node.path("state").asText(), node.path("replicas"), node.path("leaders"),
+      table.row(node.path("id").asString(), zone.isEmpty() ? "-" : zone, node.path("state").asString(), node.path("replicas"), node.path("leaders"),
           Tables.size(node.path("freeBytes")),
-          node.path("waiting").path(0).asText("-") + (more > 0 ? ", and %d more".formatted(more) : ""));
+          node.path("waiting").path(0).asString("-") + (more > 0 ? ", and %d more".formatted(more) : ""));
     }
     cluster.print(nodes, table.text());
   }
@@ -44,9 +44,9 @@ public final class NodesCommand {
     JsonNode node = cluster.send(Request.get(path("nodes", id)));
     int total = node.path("replicas").asInt();
     String said = "";
-    while (!detach && node.path("state").asText().equals("draining")) {
+    while (!detach && node.path("state").asString().equals("draining")) {
       String progress = "%s: %s of %d replicas left%s%s".formatted(id, node.path("replicas"), total, chunksLeft(node.path("chunks")),
-          node.path("waiting").isEmpty() ? "" : "; " + node.path("waiting").path(0).asText());
+          node.path("waiting").isEmpty() ? "" : "; " + node.path("waiting").path(0).asString());
       if (!progress.equals(said)) {
         cluster.sayProgress(progress);
       }
@@ -54,7 +54,7 @@ public final class NodesCommand {
       Pause.of(LOOK_AGAIN);
       node = cluster.send(Request.get(path("nodes", id)));
     }
-    if (!node.path("state").asText().startsWith("drain")) {
+    if (!node.path("state").asString().startsWith("drain")) {
       throw new CommandFailedException(id + " was resumed in the meantime");
     }
     printState(cluster, node);
@@ -93,10 +93,10 @@ public final class NodesCommand {
       description = "Frees the disk space of deleted data on the node of each endpoint, one after another.")
   void reclaim(@Mixin AdminRequests cluster) throws IOException {
     cluster.completeAtEach(Request.of("POST", path("reclaim")),
-        node -> node.path("id").asText() + " has reclaimed the space of deleted data.");
+        node -> node.path("id").asString() + " has reclaimed the space of deleted data.");
   }
 
   private static void printState(AdminRequests cluster, JsonNode node) {
-    cluster.print(node, "%s is %s.".formatted(node.path("id").asText(), node.path("state").asText()));
+    cluster.print(node, "%s is %s.".formatted(node.path("id").asString(), node.path("state").asString()));
   }
 }

@@ -3,8 +3,6 @@ package io.flotilla.cli.admin;
 import static io.flotilla.cli.common.AdminRequests.path;
 import static io.flotilla.cli.common.StopObstacles.idOf;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.StopObstacles;
@@ -15,6 +13,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code flotilla nodes ok-to-stop}: says whether a node may stop, and reserves nothing. */
 @Command(name = "ok-to-stop", footer = {"", Question.EXIT_STATUS},

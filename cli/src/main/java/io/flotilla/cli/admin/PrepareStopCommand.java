@@ -2,8 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -17,6 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** {@code flotilla nodes prepare-stop}: the step before each stop of a rolling restart. */
 @Command(name = "prepare-stop", footer = {"", "Exit status: 0 the node may stop, 1 it could not be asked for 20 s, 2 wrong usage."},
@@ -39,7 +39,7 @@ final class PrepareStopCommand implements Callable<Integer> {
     JsonNode verdict = ask();
     while (!verdict.path("okToStop").asBoolean()) {
       if (!verdict.equals(said)) {
-        verdict.path("reasons").forEach(reason -> cluster.sayProgress(reason.asText()));
+        verdict.path("reasons").forEach(reason -> cluster.sayProgress(reason.asString()));
       }
       said = verdict;
       pause();

@@ -1,6 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.work.CommandFailedException;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The mixin of commands whose exit status answers a script's question about nodes. */
 final class Question {

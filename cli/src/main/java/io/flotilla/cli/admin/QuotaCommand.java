@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -25,6 +24,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla quota}: storage quotas. */
 @Command(name = "quota", preprocessor = AdminRequests.ShowByDefault.class,
@@ -105,9 +105,9 @@ public final class QuotaCommand {
 
   private static String tableOf(Stream<JsonNode> quotas) {
     Tables table = new Tables("PREFIX", "SIZE", "MAX SIZE", "KEYS", "MAX KEYS", "STATE");
-    quotas.forEach(quota -> table.row(quota.path("prefix").asText(), Tables.size(quota.at("/used/bytes")),
+    quotas.forEach(quota -> table.row(quota.path("prefix").asString(), Tables.size(quota.at("/used/bytes")),
         quota.at("/limit/bytes").isNumber() ? Tables.size(quota.at("/limit/bytes")) : "-",
-        quota.at("/used/keys").asText(), quota.at("/limit/keys").asText("-"), stateOf(quota)));
+        quota.at("/used/keys").asString(), quota.at("/limit/keys").asString("-"), stateOf(quota)));
     return table.text();
   }
 

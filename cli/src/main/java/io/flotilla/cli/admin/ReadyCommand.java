@@ -1,12 +1,12 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code flotilla nodes ready}: the probe {@code /readyz}, for scripts that have no HTTPS client. */
 @Command(name = "ready", footer = {"", Question.EXIT_STATUS},

@@ -1,7 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -29,6 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla recover}: lets the surviving half of a cluster go on alone. */
 @Command(name = "recover",
@@ -118,7 +118,7 @@ public final class RecoverCommand implements Callable<Integer> {
     Endpoints.Answer answer = cluster.sendToNewer(request);
     while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
       recovered.addAll(groups(answer.json(), "recovering"));
-      cluster.sayProgress(answer.json().path("detail").asText());
+      cluster.sayProgress(answer.json().path("detail").asString());
       answer = cluster.sendToNewer(request);
     }
     ObjectNode result = (ObjectNode) Endpoints.ok(answer);
@@ -136,7 +136,7 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   private static List<String> groups(JsonNode answer, String field) {
-    return answer.path(field).valueStream().map(JsonNode::asText).toList();
+    return answer.path(field).valueStream().map(JsonNode::asString).toList();
   }
 
   private static String listed(List<String> ids) {

@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -21,6 +20,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla restored}: the last step of going back to copies of the data folders. */
 @Command(name = "restored",
@@ -41,7 +41,7 @@ public final class RestoredCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<String> groups = cluster.send(Request.get(path("registry"))).path("groups").valueStream().map(JsonNode::asText).toList();
+    List<String> groups = cluster.send(Request.get(path("registry"))).path("groups").valueStream().map(JsonNode::asString).toList();
     boolean raisesTree = groups.contains(TreeClient.GROUP) && !skipsTree;
     boolean raisesFiles = groups.contains(NamespaceClient.GROUP) && !skipsFiles;
     if (raisesTree || raisesFiles) {

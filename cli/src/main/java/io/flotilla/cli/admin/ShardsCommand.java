@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static io.flotilla.cli.common.AdminRequests.path;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla shards}: which group serves which keys. */
 @Command(name = "shards", preprocessor = AdminRequests.ShowByDefault.class,
@@ -59,8 +59,8 @@ public final class ShardsCommand {
   private static void print(AdminRequests cluster, JsonNode answer) {
     Tables table = new Tables("SHARD", "FROM", "TO", "GROUP", "KEYS", "BYTES", "PINNED", "MOVE");
     for (JsonNode shard : answer.has("shards") ? answer.path("shards") : List.of(answer)) {
-      table.row(shard.path("id").asText(), shorten(shard.path("start").asText()), shorten(shard.path("end").asText("")), shard.path("group").asText(),
-          shard.path("keys").asText("?"), shard.path("bytes").asText("?"), shard.path("pinned").asBoolean() ? "yes" : "-", shard.path("move").asText("-"));
+      table.row(shard.path("id").asString(), shorten(shard.path("start").asString()), shorten(shard.path("end").asString("")), shard.path("group").asString(),
+          shard.path("keys").asString("?"), shard.path("bytes").asString("?"), shard.path("pinned").asBoolean() ? "yes" : "-", shard.path("move").asString("-"));
     }
     cluster.print(answer, table.text());
   }

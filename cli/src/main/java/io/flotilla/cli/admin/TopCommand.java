@@ -1,6 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Tables;
@@ -18,6 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla top}: the busiest clients and key prefixes. */
 @Command(name = "top",
@@ -75,7 +75,7 @@ public final class TopCommand implements Callable<Integer> {
   }
 
   private String totals(JsonNode top) {
-    String nodes = String.join(", ", top.path("nodes").findValuesAsText("id"));
+    String nodes = String.join(", ", top.path("nodes").findValuesAsString("id"));
     if (nodes.isEmpty()) {
       return "";
     }
@@ -83,7 +83,7 @@ public final class TopCommand implements Callable<Integer> {
       return "No %srequests in the last minute on %s.".formatted(port.map(only -> only.label() + " ").orElse(""), nodes);
     }
     Tables table = new Tables("PORT", "REQUESTS", "BYTES");
-    top.path("ports").forEach(total -> table.row(total.path("port").asText(), requests(total), Tables.size(total.path("bytes"))));
+    top.path("ports").forEach(total -> table.row(total.path("port").asString(), requests(total), Tables.size(total.path("bytes"))));
     return "The last minute on %s, by %s:%n%n%s".formatted(nodes, by.label(), table.text());
   }
 
@@ -91,8 +91,8 @@ public final class TopCommand implements Callable<Integer> {
   private String table(JsonNode top, String field, String heading) {
     Tables table = new Tables("PORT", "REQUESTS", "BYTES", "SHARE", heading);
     for (JsonNode row : top.path(field)) {
-      String name = row.path("name").asText();
-      table.row(row.path("port").asText(), requests(row), Tables.size(row.path("bytes")), share(row, top.path("ports")),
+      String name = row.path("name").asString();
+      table.row(row.path("port").asString(), requests(row), Tables.size(row.path("bytes")), share(row, top.path("ports")),
           name.isEmpty() ? "(anonymous)" : name);
     }
     return top.path(field).isEmpty() ? "" : table.text();
@@ -102,7 +102,7 @@ public final class TopCommand implements Callable<Integer> {
     Tables table = new Tables("PORT", "WAITED", "MEAN WAIT", "REFUSED", "THROTTLED USER");
     for (JsonNode row : rows) {
       long meanMillis = row.path("waitedMillis").asLong() / Math.max(1, row.path("requests").asLong());
-      table.row(row.path("port").asText(), requests(row), meanMillis + " ms", row.path("refused").asText(), row.path("name").asText());
+      table.row(row.path("port").asString(), requests(row), meanMillis + " ms", row.path("refused").asString(), row.path("name").asString());
     }
     return rows.isEmpty() ? "" : table.text();
   }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -26,6 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla upgrade}: brings a cluster and its data to this version. */
 @Command(name = "upgrade",
@@ -83,7 +83,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     Request finish = Request.json("POST", PATH, Map.of());
     Endpoints.Answer answer = requests.sendToNewer(finish);
     while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
-      requests.sayProgress(answer.json().path("detail").asText());
+      requests.sayProgress(answer.json().path("detail").asString());
       Pause.of(LOOK_AGAIN);
       answer = requests.sendToNewer(finish);
     }
@@ -99,7 +99,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       return Optional.empty();
     }
     return Optional.of(answering.stream().filter(node -> node.path("highestLevel").asInt() < highest)
-        .map(node -> node.path("id").asText() + " runs an older version; upgrade it, or drain and remove it")
+        .map(node -> node.path("id").asString() + " runs an older version; upgrade it, or drain and remove it")
         .collect(Collectors.joining(". ")));
   }
 
@@ -110,11 +110,11 @@ public final class UpgradeCommand implements Callable<Integer> {
   private static String describe(JsonNode status) {
     Tables nodes = new Tables("NODE", "VERSION", "HIGHEST LEVEL", "FOLDER LEVEL");
     for (JsonNode node : status.path("nodes")) {
-      nodes.row(node.path("id").asText(), node.path("version").asText("no response"), node.path("highestLevel").asText("?"),
-          node.path("folderLevel").asText("?"));
+      nodes.row(node.path("id").asString(), node.path("version").asString("no response"), node.path("highestLevel").asString("?"),
+          node.path("folderLevel").asString("?"));
     }
-    String next = olderAnsweringNode(status).or(() -> Optional.ofNullable(status.path("next").textValue()))
+    String next = olderAnsweringNode(status).or(() -> Optional.ofNullable(status.path("next").stringValue(null)))
         .map(step -> "Next: " + step).orElse("Nothing is left to do.");
-    return "%s%n%nThe cluster is at level %s. %s".formatted(nodes.text(), status.path("level").asText("?"), next);
+    return "%s%n%nThe cluster is at level %s. %s".formatted(nodes.text(), status.path("level").asString("?"), next);
   }
 }

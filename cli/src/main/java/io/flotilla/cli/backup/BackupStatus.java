@@ -1,10 +1,10 @@
 package io.flotilla.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.contents.Parts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** What {@code status} says about backups. */
 public final class BackupStatus {
@@ -22,13 +22,13 @@ public final class BackupStatus {
       return complete.map(time -> "The last backup is from %s.".formatted(shown(time))).orElse("There is no backup yet.");
     }
     String lacking = "The last backup is from %s, and lacks %s.".formatted(shown(last.get()),
-        Parts.describe(partial.path("lacks").valueStream().map(JsonNode::asText).toList()));
+        Parts.describe(partial.path("lacks").valueStream().map(JsonNode::asString).toList()));
     return last.equals(complete) ? lacking : lacking + complete
         .map(time -> " The last complete one is from %s.".formatted(shown(time))).orElse(" There is no complete backup yet.");
   }
 
   private static Optional<Instant> timeIn(JsonNode field) {
-    return Optional.ofNullable(field.textValue()).map(Instant::parse);
+    return Optional.ofNullable(field.stringValue(null)).map(Instant::parse);
   }
 
   private static Instant shown(Instant time) {

@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.age.Encryption;
 import io.flotilla.backup.contents.Contents;
 import io.flotilla.backup.contents.Parts;
@@ -40,6 +39,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla backup create}. */
 @Command(name = "create", description = "Saves the data of all services, while the cluster runs. Needs admin.",

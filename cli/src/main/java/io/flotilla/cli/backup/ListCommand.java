@@ -2,7 +2,6 @@ package io.flotilla.cli.backup;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.repository.DamagedException;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Repository;
@@ -20,6 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla backup list}. */
 @Command(name = "list", description = "Lists the backups of a repository, the oldest first. Needs no cluster.")

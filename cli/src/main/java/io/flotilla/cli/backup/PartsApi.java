@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.backup.calls.BackupChoice;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The requests about a backup's parts and pieces. Each of them is safe to repeat. Thread-safe. */
 final class PartsApi implements PartCalls {
@@ -47,8 +47,8 @@ final class PartsApi implements PartCalls {
     }
     JsonNode json = Endpoints.ok(answer);
     SortedMap<String, Boolean> parts = new TreeMap<>();
-    json.path("parts").forEach(part -> parts.put(part.path("name").asText(), part.path("hasData").asBoolean()));
-    return Optional.of(new Cluster(json.path("cluster").asText(), parts));
+    json.path("parts").forEach(part -> parts.put(part.path("name").asString(), part.path("hasData").asBoolean()));
+    return Optional.of(new Cluster(json.path("cluster").asString(), parts));
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.flotilla.cli.backup;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.Pruning;
 import io.flotilla.backup.repository.Repository;
@@ -23,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla backup prune}. */
 @Command(name = "prune", description =

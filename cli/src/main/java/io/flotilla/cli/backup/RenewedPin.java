@@ -1,12 +1,12 @@
 package io.flotilla.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.calls.PartCalls;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Heartbeat;
 import java.io.IOException;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
 
 /** Renews the pin of a backup's files, and ends it. */
 final class RenewedPin implements PartCalls.Pin {

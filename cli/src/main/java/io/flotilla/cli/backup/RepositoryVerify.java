@@ -2,7 +2,6 @@ package io.flotilla.cli.backup;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.contents.Contents;
@@ -26,6 +25,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks backups of a repository, and reports what is lost. */
 final class RepositoryVerify {

@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.calls.KeyCalls;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -13,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the steps of a restore. Each of them is safe to repeat. */
 final class RestoreApi implements KeyCalls {
@@ -27,7 +27,7 @@ final class RestoreApi implements KeyCalls {
   @Override
   public Optional<String> unfinished() throws IOException {
     Endpoints.Answer answer = nodes.send(Request.get("/v1/restore"));
-    return answer.isOk() ? Optional.ofNullable(Endpoints.ok(answer).path("sha256").textValue()) : Optional.empty();
+    return answer.isOk() ? Optional.ofNullable(Endpoints.ok(answer).path("sha256").stringValue(null)) : Optional.empty();
   }
 
   @Override
@@ -54,7 +54,7 @@ final class RestoreApi implements KeyCalls {
   @Override
   public List<String> addNames(byte[] lines) throws IOException {
     return send(new Request("POST", "/v1/restore/names", LINES, lines)).path("differing").valueStream()
-        .map(JsonNode::asText).toList();
+        .map(JsonNode::asString).toList();
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.flotilla.cli.backup;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.calls.ClusterCalls;
@@ -34,6 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla backup restore}. */
 @Command(name = "restore",

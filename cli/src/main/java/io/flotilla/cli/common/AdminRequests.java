@@ -1,6 +1,5 @@
 package io.flotilla.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** Sends an operator's requests, and prints the answers. Commands use it as a mixin, which gives them the options that select a cluster. */
 public final class AdminRequests {
@@ -104,7 +104,7 @@ public final class AdminRequests {
   public JsonNode complete(DatedChange dated, Request change) throws IOException {
     Endpoints.Answer answer = dated.send(change);
     while (answer.status() == ACCEPTED) {
-      sayProgress(answer.json().path("detail").asText());
+      sayProgress(answer.json().path("detail").asString());
       answer = dated.repeat(change);
     }
     return Endpoints.ok(answer);
@@ -115,7 +115,7 @@ public final class AdminRequests {
     for (Endpoints node : endpoints.open(ANSWER_LIMIT).each()) {
       Endpoints.Answer answer = node.send(request);
       while (answer.status() == ACCEPTED) {
-        sayProgress(answer.json().path("detail").asText());
+        sayProgress(answer.json().path("detail").asString());
         answer = node.send(request);
       }
       JsonNode result = Endpoints.ok(answer);
@@ -185,7 +185,7 @@ public final class AdminRequests {
 
   /** Prints the answer itself if the operator wants JSON, and otherwise the text. An answer with a {@code detail} has nothing else to show. */
   public void print(JsonNode answer, String text) {
-    spec.commandLine().getOut().println(json ? answer.toString() : answer.path("detail").asText(text));
+    spec.commandLine().getOut().println(json ? answer.toString() : answer.path("detail").asString(text));
     spec.commandLine().getOut().flush();
   }
 }

@@ -3,8 +3,6 @@ package io.flotilla.cli.common;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.DurableFiles;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.SerializationFeature;
 
 /**
  * {@code cluster.json}: the cluster that {@code up} created in a data folder. Later starts use the same ports and settings. The groups

@@ -1,7 +1,5 @@
 package io.flotilla.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.text.KnownTexts;
@@ -9,6 +7,8 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads the registry, the names or the quotas, and sends their number with each copy of one change. So a late copy undoes no later change. */
 public final class DatedChange {
@@ -50,7 +50,7 @@ public final class DatedChange {
   Answer repeat(Request change) throws IOException {
     Map<String, String> headers = new HashMap<>(change.headers());
     if (state.has("number")) {
-      headers.put("Flotilla-As-Of", state.path("number").asText());
+      headers.put("Flotilla-As-Of", state.path("number").asString());
     }
     return nodes.send(new Request(change.method(), change.path(), headers, change.body()));
   }

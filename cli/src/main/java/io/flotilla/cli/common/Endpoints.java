@@ -2,7 +2,6 @@ package io.flotilla.cli.common;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.node.LocalToken;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Pause;
@@ -29,6 +28,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends requests to the nodes of a cluster, over HTTP. Every node can answer every request, so if one is unreachable, the next is tried.
@@ -61,7 +62,7 @@ public final class Endpoints {
       return new Request(method, path, Map.of(), NO_BODY);
     }
 
-    public static Request json(String method, String path, Object body) throws IOException {
+    public static Request json(String method, String path, Object body) {
       return new Request(method, path, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
 
@@ -110,7 +111,7 @@ public final class Endpoints {
     }
 
     public JsonNode json() throws IOException {
-      return JSON.readTree(body);
+      return Problem.read(body).orElseThrow(() -> new IOException("the response is not JSON"));
     }
 
     /** The detail of a problem document, or else the status. */
@@ -130,7 +131,7 @@ public final class Endpoints {
     /** The document's detail, followed by the outcome of a write. */
     public static Optional<String> text(byte[] body) {
       return read(body).flatMap(problem -> problem.hasNonNull("outcome")
-          ? detail(problem).map(text -> text + " (" + problem.path("outcome").asText() + ")") : detail(problem));
+          ? detail(problem).map(text -> text + " (" + problem.path("outcome").asString("") + ")") : detail(problem));
     }
 
     /** The document's detail, or else its title. */
@@ -139,14 +140,14 @@ public final class Endpoints {
     }
 
     private static Optional<String> detail(JsonNode problem) {
-      return Optional.ofNullable(problem.path("detail").asText(problem.path("title").asText(null)));
+      return Optional.ofNullable(problem.path("detail").asString(problem.path("title").asString(null)));
     }
 
     /** Empty if the body is not JSON. */
     public static Optional<JsonNode> read(byte[] body) {
       try {
         return Optional.of(JSON.readTree(body));
-      } catch (IOException _) {
+      } catch (JacksonException _) {
         return Optional.empty();
       }
     }

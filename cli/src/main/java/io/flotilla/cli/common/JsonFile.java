@@ -2,13 +2,13 @@ package io.flotilla.cli.common;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /** Reads the JSON files that {@code up} writes. */
 public final class JsonFile {
@@ -30,7 +30,7 @@ public final class JsonFile {
     try {
       return Optional.of(Optional.ofNullable(JSON.readValue(content, type))
           .orElseThrow(() -> new DamagedException(file, "is damaged", remedy)));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
       throw new DamagedException(file, "is damaged in line " + line, remedy);
     }

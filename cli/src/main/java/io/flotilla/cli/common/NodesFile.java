@@ -5,7 +5,6 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.DurableFiles;
@@ -19,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * {@code nodes.json}: lists the running nodes of a data folder, for scripts and for other commands. It exists only while nodes are

@@ -5,12 +5,12 @@ import static io.flotilla.client.internal.Answer.ofError;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Problem;
 import io.flotilla.cli.common.Endpoints.Request;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a response proves about a request, by the rules of the thin client. */
 final class Outcomes {

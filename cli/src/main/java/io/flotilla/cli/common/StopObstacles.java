@@ -1,15 +1,15 @@
 package io.flotilla.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Why a node must not stop, according to a response to {@code GET /v1/cluster} of any release. */
 public record StopObstacles(JsonNode cluster) {
   /** Sentences. Empty if the node may stop. */
   public List<String> of(JsonNode node) {
     JsonNode judged = cluster.path("obstaclesToStop");
-    return judged.isObject() ? judged.path(idOf(node)).valueStream().map(JsonNode::asText).toList() : judgeForOlderNode(node);
+    return judged.isObject() ? judged.path(idOf(node)).valueStream().map(JsonNode::asString).toList() : judgeForOlderNode(node);
   }
 
   public static String describeNeed(JsonNode node) {
@@ -27,7 +27,7 @@ public record StopObstacles(JsonNode cluster) {
       if (matters && !isUp(other)) {
         obstacles.add("%s must not stop while %s is down.".formatted(idOf(own), idOf(other)));
       } else if (matters && isSick(other) && !isSick(own)) {
-        String condition = other.path("conditions").path(0).path("text").asText();
+        String condition = other.path("conditions").path(0).path("text").asString();
         obstacles.add("%s must not stop while %s reports that %s.".formatted(idOf(own), idOf(other), condition));
       }
     }
@@ -39,10 +39,10 @@ public record StopObstacles(JsonNode cluster) {
   }
 
   public static boolean isUp(JsonNode node) {
-    return node.path("state").asText().equals("up");
+    return node.path("state").asString().equals("up");
   }
 
   public static String idOf(JsonNode node) {
-    return node.path("id").asText();
+    return node.path("id").asString();
   }
 }

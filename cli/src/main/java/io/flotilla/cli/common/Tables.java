@@ -1,6 +1,5 @@
 package io.flotilla.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
 import io.flotilla.text.Quantities;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Prints a table. Each column is as wide as its widest cell, and no cell can break its row. */
 public final class Tables {
@@ -47,7 +47,7 @@ public final class Tables {
 
   /** An array of texts as one cell. */
   public static String list(JsonNode texts) {
-    return texts.isEmpty() ? "-" : texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+    return texts.isEmpty() ? "-" : texts.valueStream().map(JsonNode::asString).collect(Collectors.joining(", "));
   }
 
   /** A table of the replicas in a response to {@code GET /v1/groups}. */
@@ -56,11 +56,11 @@ public final class Tables {
         "MEMORY", "DISK", "FAILOVER");
     for (JsonNode group : groups.path("groups")) {
       for (JsonNode replica : group.path("replicas")) {
-        table.row(group.path("id").asText(), group.path("leader").asText("-"), replica.path("node").asText(),
-            replica.path("role").asText(), replica.path("term").asLong(), replica.path("commitIndex").asLong(),
+        table.row(group.path("id").asString(), group.path("leader").asString("-"), replica.path("node").asString(),
+            replica.path("role").asString(), replica.path("term").asLong(), replica.path("commitIndex").asLong(),
             replica.path("lastApplied").asLong(), replica.path("lastIndex").asLong(), replica.path("snapshotIndex").asLong(),
             group.path("pinned").asBoolean() ? "yes" : "-", size(replica.path("memoryBytes")), size(replica.path("diskBytes")),
-            group.path("failover").asText("-"));
+            group.path("failover").asString("-"));
       }
     }
     if (groups.findValue("failover") == null) { // Only a cluster with a witness has the last column.

@@ -3,9 +3,6 @@ package io.flotilla.cli.etcd;
 import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.Fields;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
@@ -22,6 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
 
 /** A client of one etcd's JSON gateway. */
 final class JsonGateway implements AutoCloseable {
@@ -44,7 +45,7 @@ final class JsonGateway implements AutoCloseable {
 
   void logIn(Login login) throws IOException {
     token = Optional.of(call("auth/authenticate", Map.of("name", login.name(), "password", login.password()))
-        .path("token").asText());
+        .path("token").asString());
   }
 
   /** Returns one response. Byte arrays in the request become base64. */
@@ -68,7 +69,11 @@ final class JsonGateway implements AutoCloseable {
             .formatted(response.statusCode()));
       }
     }
-    return JSON.createParser(response.body());
+    try {
+      return JSON.createParser(response.body());
+    } catch (JacksonIOException broken) { // The parser reads the first bytes to find their encoding.
+      throw broken.getCause();
+    }
   }
 
   JsonNode next(JsonParser responses) throws IOException {
@@ -78,7 +83,9 @@ final class JsonGateway implements AutoCloseable {
         throw failure("its response is not that of etcd's JSON gateway");
       }
       return response;
-    } catch (JsonProcessingException _) {
+    } catch (JacksonIOException broken) {
+      throw broken.getCause();
+    } catch (JacksonException _) {
       throw failure("its response is truncated, or is not JSON");
     }
   }
@@ -102,8 +109,8 @@ final class JsonGateway implements AutoCloseable {
   private static String reasonIn(byte[] body) {
     String text = new String(body, UTF_8).strip();
     try {
-      return Fields.quoted(JSON.readTree(body).path("message").asText(text));
-    } catch (IOException _) {
+      return Fields.quoted(JSON.readTree(body).path("message").asString(text));
+    } catch (JacksonException _) {
       return Fields.quoted(text);
     }
   }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.calls.EtcdCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
@@ -13,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import tools.jackson.databind.JsonNode;
 
 /** The routes under {@code /v1/etcd/import}. Each request is safe to repeat. */
 public final class RemoteEtcd implements EtcdCalls {
@@ -66,7 +66,7 @@ public final class RemoteEtcd implements EtcdCalls {
 
   private static ImportState stateOf(Endpoints.Answer answer) throws IOException {
     JsonNode state = Endpoints.ok(answer);
-    return new ImportState(state.path("attempt").asLong(), state.path("source").asText(), state.path("phase").asText(),
+    return new ImportState(state.path("attempt").asLong(), state.path("source").asString(), state.path("phase").asString(),
         state.path("revision").asLong(), state.path("keys").asLong(), state.path("leases").asLong(),
         state.path("maxPageBytes").asLong());
   }

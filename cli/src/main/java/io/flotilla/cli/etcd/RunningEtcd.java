@@ -1,7 +1,5 @@
 package io.flotilla.cli.etcd;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.restore.Upload;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Saved;
@@ -11,6 +9,8 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the leases of an etcd, and its keys as of one revision. */
 final class RunningEtcd implements Upload.Source<Saved> {
@@ -90,7 +90,7 @@ final class RunningEtcd implements Upload.Source<Saved> {
     pageKeys = Math.clamp(pageKeys * PAGE_BYTES / bytes, 1, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
   }
 
-  private static byte[] bytesOf(JsonNode kv, String name) throws IOException {
+  private static byte[] bytesOf(JsonNode kv, String name) {
     return kv.has(name) ? kv.get(name).binaryValue() : new byte[0];
   }
 
@@ -107,8 +107,8 @@ final class RunningEtcd implements Upload.Source<Saved> {
         JsonNode result = etcd.next(responses).path("result");
         boolean isUnchanged = !result.path("canceled").asBoolean();
         for (JsonNode event : result.path("events")) {
-          isUnchanged &= event.path("type").asText().equals("DELETE")
-              && hasEnded(event.path("prev_kv").path("lease").asText("0"));
+          isUnchanged &= event.path("type").asString().equals("DELETE")
+              && hasEnded(event.path("prev_kv").path("lease").asString("0"));
           seen = event.path("kv").path("mod_revision").asLong();
         }
         if (!isUnchanged) {

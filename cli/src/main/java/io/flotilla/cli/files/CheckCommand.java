@@ -1,6 +1,5 @@
 package io.flotilla.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -20,6 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla files check}: lets all nodes scrub now, and waits for them. */
 @Command(name = "check", description = {"Reads all copies now, repairs damage, and lists the objects that have lost data.",

@@ -1,11 +1,11 @@
 package io.flotilla.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.text.Printable;
 import io.flotilla.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What a check has found. It is also the output of {@code files check --json}.
@@ -26,7 +26,7 @@ record CheckResult(boolean ok, List<String> checkedNodes, List<String> silentNod
 
     Fate fate() {
       // Otherwise every check would fail until the operator removes a node whose copies are long replaced.
-      if (after.isMissingNode() || (after.path("state").asText().equals("lost") && after.path("chunks").asLong() == 0)) {
+      if (after.isMissingNode() || (after.path("state").asString().equals("lost") && after.path("chunks").asLong() == 0)) {
         return Fate.GONE;
       }
       if (!before.hasNonNull("report") || !after.hasNonNull("report")) {
@@ -63,7 +63,7 @@ record CheckResult(boolean ok, List<String> checkedNodes, List<String> silentNod
   }
 
   private static List<String> idsOf(List<Course> nodes, Fate fate) {
-    return nodes.stream().filter(node -> node.fate() == fate).map(node -> node.before.path("id").asText()).toList();
+    return nodes.stream().filter(node -> node.fate() == fate).map(node -> node.before.path("id").asString()).toList();
   }
 
   List<String> lines() {
@@ -86,7 +86,7 @@ record CheckResult(boolean ok, List<String> checkedNodes, List<String> silentNod
     if (!damagedObjects.isEmpty()) {
       lines.add("These objects have lost data: no reachable node has a good copy.");
       damagedObjects.forEach(name ->
-          lines.add(Printable.line("  s3://%s/%s".formatted(name.path("bucket").asText(), name.path("key").asText()))));
+          lines.add(Printable.line("  s3://%s/%s".formatted(name.path("bucket").asString(), name.path("key").asString()))));
     } else if (unreadablePieces > 0) {
       lines.add("Data of unfinished uploads or of recently deleted objects has no good copy.");
     }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.files;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Json;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.text.Printable;
@@ -16,6 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla files ls}: prints each page as it arrives, so a listing may have any length. */
 @Command(name = "ls", description = "Lists the buckets, or the objects and folders whose keys begin with a prefix.")

@@ -1,6 +1,5 @@
 package io.flotilla.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla files status}: the file store in numbers, and each node's part. */
 @Command(name = "status", description = "Shows the objects, and each node's chunks, space, pending copies and scrubbing.")
@@ -47,10 +47,10 @@ final class StatusCommand implements Callable<Integer> {
     Tables table = new Tables("NODE", "STATE", "CHUNKS", "LIVE", "STORED", "FREE", "PENDING COPIES", "DAMAGED BLOCKS", "SCRUBBING");
     for (JsonNode node : status.path("nodes")) {
       JsonNode report = node.path("report");
-      String state = node.path("state").asText() + (node.path("full").asBoolean() ? ", full" : "");
-      table.row(node.path("id").asText(), report.isObject() ? state : state + ", no response", node.path("chunks"),
+      String state = node.path("state").asString() + (node.path("full").asBoolean() ? ", full" : "");
+      table.row(node.path("id").asString(), report.isObject() ? state : state + ", no response", node.path("chunks"),
           Tables.size(node.path("liveBytes")), Tables.size(report.path("storedBytes")), Tables.size(report.path("freeBytes")),
-          report.path("pendingCopies").asText("?"), report.path("damagedBlocks").asText("?"),
+          report.path("pendingCopies").asString("?"), report.path("damagedBlocks").asString("?"),
           report.isObject() ? scrubbingOf(report) : "?");
     }
     return table;

@@ -3,15 +3,16 @@ package io.flotilla.cli.jobs;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.InjectableValues;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.InjectableValues;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * A MapReduce job, as a node reports it.
@@ -33,7 +34,11 @@ public record JobView(@JacksonInject JsonNode json, String id, String job, Strin
   record BadRecord(String task, String source, long offset, String reason) {}
 
   public static JobView of(JsonNode json) throws IOException {
-    return READER.with(new InjectableValues.Std().addValue(JsonNode.class, json)).readValue(json);
+    try {
+      return READER.with(new InjectableValues.Std().addValue(JsonNode.class, json)).readValue(json);
+    } catch (JacksonException other) {
+      throw new IOException("the response does not describe a job", other);
+    }
   }
 
   boolean hasEnded() {

@@ -1,7 +1,5 @@
 package io.flotilla.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Copies;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
@@ -10,6 +8,8 @@ import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Submits and watches jobs over HTTP. It retries, because nodes may fail while a job runs, and there may be no coordinator for a while. */
 final class JobsApi {

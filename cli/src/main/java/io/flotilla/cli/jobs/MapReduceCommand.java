@@ -1,6 +1,5 @@
 package io.flotilla.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.text.Quantities;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla mr}: MapReduce jobs. */
 @Command(name = "mr", mixinStandardHelpOptions = true, description = "Runs MapReduce jobs.",

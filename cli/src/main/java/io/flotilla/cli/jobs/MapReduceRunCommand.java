@@ -1,10 +1,10 @@
 package io.flotilla.cli.jobs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.mapreduce.job.JobOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla mr run}: a built-in job, or one from a jar. */
 @Command(name = "run", mixinStandardHelpOptions = true, description = "Submits a job, shows its progress and waits until it finishes.",

@@ -1,9 +1,9 @@
 package io.flotilla.cli.jobs;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.mapreduce.job.JobOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla mr stream}: a job in any language. */
 @Command(name = "stream", mixinStandardHelpOptions = true, description = "Runs a job whose mapper and reducer are commands, as in Hadoop Streaming.",

@@ -2,8 +2,6 @@ package io.flotilla.cli.jobs;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.JobOptions;
@@ -28,6 +26,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Submits a job and follows it until it ends, even if nodes fail in the meantime. */
 abstract class SubmitCommand implements Callable<Integer> {

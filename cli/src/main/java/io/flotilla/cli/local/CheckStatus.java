@@ -1,10 +1,10 @@
 package io.flotilla.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What {@code flotilla status} says about the consistency checks that have not passed.
@@ -27,14 +27,14 @@ record CheckStatus(JsonNode checks) {
   }
 
   private Stream<JsonNode> withOutcome(String outcome) {
-    return checks.valueStream().filter(check -> check.path("outcome").asText().equals(outcome));
+    return checks.valueStream().filter(check -> check.path("outcome").asString().equals(outcome));
   }
 
   private static String groupOf(JsonNode check) {
-    return check.path("group").asText();
+    return check.path("group").asString();
   }
 
   private static String textOf(JsonNode check) {
-    return check.path("text").asText();
+    return check.path("text").asString();
   }
 }

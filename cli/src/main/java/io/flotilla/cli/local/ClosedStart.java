@@ -1,6 +1,5 @@
 package io.flotilla.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** The part of {@code up} for a cluster whose nodes await a restore. */
 record ClosedStart(Path folder, List<LocalNode> nodes) {

@@ -1,6 +1,5 @@
 package io.flotilla.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** The last step of {@code up} for a cluster with files: provides a key, and waits until every node can serve it. */
 final class FileStoreStart {
@@ -91,7 +91,7 @@ final class FileStoreStart {
   private JsonNode statusWithAllPorts(LocalNode asked) throws IOException {
     JsonNode status = ask(List.of(asked), Request.get(AdminRequests.path("files")));
     List<String> reached = status.path("nodes").valueStream().filter(node -> node.hasNonNull("report"))
-        .map(node -> node.path("id").asText()).toList();
+        .map(node -> node.path("id").asString()).toList();
     for (LocalNode other : serving) {
       if (!reached.contains(other.id())) {
         throw new IOException("%s has not reached the chunk port of %s yet".formatted(asked.id(), other.id()));
@@ -121,13 +121,13 @@ final class FileStoreStart {
   /** An existing name keeps its permissions, because an operator may have chosen them. */
   private ClientKey createKey() throws IOException {
     String path = AdminRequests.path("access", NAME);
-    if (ask(serving, Request.get(AdminRequests.path("access"))).findValuesAsText("name").contains(NAME)) {
+    if (ask(serving, Request.get(AdminRequests.path("access"))).findValuesAsString("name").contains(NAME)) {
       tell.accept("The user %s gets a new key. It keeps its permissions and its other keys; 'access list' shows them.".formatted(NAME));
     } else {
       ask(serving, Request.json("PUT", path, Map.of("write", List.of("s3://"))));
     }
     JsonNode created = ask(serving, Request.json("POST", path + "/s3-keys", Map.of()));
-    return new ClientKey(created.path("id").asText(), created.path("secret").asText());
+    return new ClientKey(created.path("id").asString(), created.path("secret").asString());
   }
 
   private JsonNode ask(List<LocalNode> nodes, Request request) throws IOException {

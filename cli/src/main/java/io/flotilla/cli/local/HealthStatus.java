@@ -2,12 +2,12 @@ package io.flotilla.cli.local;
 
 import static io.flotilla.cli.common.StopObstacles.idOf;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.StopObstacles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What {@code flotilla status} says about sick nodes and replicas, and about the nodes that must not stop.
@@ -27,7 +27,7 @@ record HealthStatus(JsonNode nodes, StopObstacles obstacles, CheckStatus checks)
 
   /** The state of a node that runs. A condition's kind begins with it, and the worst condition comes first. */
   String stateOf(String id) {
-    return conditionsOf(id).path(0).path("kind").asText("runs").split("_", 2)[0];
+    return conditionsOf(id).path(0).path("kind").asString("runs").split("_", 2)[0];
   }
 
   boolean isGood() {
@@ -41,7 +41,7 @@ record HealthStatus(JsonNode nodes, StopObstacles obstacles, CheckStatus checks)
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (JsonNode node : nodes) {
-      node.path("conditions").forEach(condition -> lines.add("%s: %s.".formatted(idOf(node), condition.path("text").asText())));
+      node.path("conditions").forEach(condition -> lines.add("%s: %s.".formatted(idOf(node), condition.path("text").asString())));
     }
     lines.addAll(checks.lines());
     List<JsonNode> needed = nodes.valueStream().filter(node -> !node.path("neededBy").isEmpty()).toList();

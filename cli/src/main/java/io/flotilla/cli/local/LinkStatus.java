@@ -1,11 +1,11 @@
 package io.flotilla.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.ClusterPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The line of {@code flotilla status} about the links between the nodes. */
 final class LinkStatus {
@@ -18,7 +18,7 @@ final class LinkStatus {
     if (pairs.isEmpty()) {
       return Optional.empty();
     }
-    List<String> unlinked = pairs.valueStream().filter(pair -> !pair.path("way").asText().equals("link"))
+    List<String> unlinked = pairs.valueStream().filter(pair -> !pair.path("way").asString().equals("link"))
         .map(LinkStatus::nameOf).distinct().toList();
     if (unlinked.isEmpty()) {
       return Optional.of("The nodes talk over links.");
@@ -29,7 +29,7 @@ final class LinkStatus {
   }
 
   private static String nameOf(JsonNode pair) {
-    return Stream.of(pair.path("from").asText(), pair.path("to").asText()).sorted(ClusterPlan.BY_NUMBER)
+    return Stream.of(pair.path("from").asString(), pair.path("to").asString()).sorted(ClusterPlan.BY_NUMBER)
         .collect(Collectors.joining(" and "));
   }
 }

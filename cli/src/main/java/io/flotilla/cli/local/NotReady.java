@@ -1,11 +1,11 @@
 package io.flotilla.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.Endpoints;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The answer of {@code /readyz} from a node that is not ready.
@@ -21,7 +21,7 @@ record NotReady(String reason, boolean needsRepair, boolean isRemoved) {
 
   static NotReady in(byte[] body) {
     JsonNode problem = Endpoints.Problem.read(body).orElse(MissingNode.getInstance());
-    List<String> listed = problem.path("reasons").valueStream().map(JsonNode::asText).toList();
+    List<String> listed = problem.path("reasons").valueStream().map(JsonNode::asString).toList();
     List<String> reasons = listed.isEmpty() ? List.of(Endpoints.Problem.detail(body).orElse("not ready")) : listed;
     Optional<String> repair = reasons.stream().filter(asksForRepair(problem)).findFirst();
     String first = reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size());
@@ -33,6 +33,6 @@ record NotReady(String reason, boolean needsRepair, boolean isRemoved) {
     if (!problem.has("groupsToRepair")) {
       return reason -> reason.contains(OLD_REPAIR);
     }
-    return reason -> problem.path("groupsToRepair").valueStream().anyMatch(group -> reason.startsWith(group.asText() + ": "));
+    return reason -> problem.path("groupsToRepair").valueStream().anyMatch(group -> reason.startsWith(group.asString() + ": "));
   }
 }

@@ -52,7 +52,7 @@ final class RemovedNodes {
       try {
         Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/nodes"));
         if (answer.isOk()) {
-          List<String> members = answer.json().path("nodes").valueStream().map(node -> node.path("id").asText()).toList();
+          List<String> members = answer.json().path("nodes").valueStream().map(node -> node.path("id").asString()).toList();
           return ids.stream().filter(id -> !members.contains(id)).toList();
         }
         deadline = Math.min(deadline, System.nanoTime() + WITHOUT_MAJORITY.toNanos());

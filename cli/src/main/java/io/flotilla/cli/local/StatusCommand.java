@@ -2,9 +2,6 @@ package io.flotilla.cli.local;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.backup.BackupStatus;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.EndpointOptions;
@@ -31,6 +28,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
@@ -117,7 +117,7 @@ public final class StatusCommand implements Callable<Integer> {
   private static JsonNode describe(Endpoints nodes) throws IOException {
     ObjectNode cluster = (ObjectNode) Endpoints.ok(nodes.send(CLUSTER));
     boolean hasMeta = cluster.path("groups").valueStream()
-        .anyMatch(group -> group.path("id").asText().equals("meta") && group.hasNonNull("leader"));
+        .anyMatch(group -> group.path("id").asString().equals("meta") && group.hasNonNull("leader"));
     if (hasMeta) {
       maybeAsk(nodes, BACKUP).ifPresent(backup -> cluster.set("backup", backup));
       maybeAsk(nodes, CHECKS).map(last -> last.get("checks")).ifPresent(checks -> cluster.set("checks", checks));
@@ -136,8 +136,8 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static List<Row> reportedIn(JsonNode cluster) {
     return cluster.path("nodes").valueStream()
-        .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(),
-            node.path("http").asText("-"), Optional.empty(), false))
+        .map(node -> new Row(node.path("id").asString(), node.path("state").asString().equals("up"), Optional.empty(),
+            node.path("http").asString("-"), Optional.empty(), false))
         .sorted(Comparator.comparing(Row::id, ClusterPlan.BY_NUMBER)).toList();
   }
 

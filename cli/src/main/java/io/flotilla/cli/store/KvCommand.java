@@ -2,8 +2,6 @@ package io.flotilla.cli.store;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -37,6 +35,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla kv}: runs single operations on the store, over HTTP. */
 @Command(name = "kv", mixinStandardHelpOptions = true, description = "Reads and writes keys.",
@@ -274,14 +274,14 @@ public final class KvCommand {
       JsonNode page = page(endpoints, range, cursor, Math.min(left, PAGE_ITEMS));
       for (JsonNode item : page.path("items")) {
         printItem(item, common.json);
-        lastKey = item.path("key").asText();
+        lastKey = item.path("key").asString();
         left--;
       }
-      cursor = page.path("cursor").asText(null);
+      cursor = page.path("cursor").asString(null);
     } while (cursor != null && left > 0);
     for (JsonNode next : cursor == null ? List.<JsonNode>of() : page(endpoints, range, cursor, 1).path("items")) {
       spec.commandLine().getErr().println("More keys follow after these %d. Raise --limit, or continue with %s '%s'."
-          .formatted(limit, reverse ? "--end" : "--start", Printable.line(reverse ? lastKey : next.path("key").asText())));
+          .formatted(limit, reverse ? "--end" : "--start", Printable.line(reverse ? lastKey : next.path("key").asString())));
     }
     return 0;
   }
@@ -296,7 +296,7 @@ public final class KvCommand {
     if (json) {
       out().println(item);
     } else {
-      out().println(Printable.line(item.path("key").asText()) + "\t" + Printable.line(item.path("value").binaryValue()));
+      out().println(Printable.line(item.path("key").asString()) + "\t" + Printable.line(item.path("value").binaryValue()));
     }
   }
 

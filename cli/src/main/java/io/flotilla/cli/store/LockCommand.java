@@ -1,6 +1,5 @@
 package io.flotilla.cli.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -21,6 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla lock}: runs a program while it holds a lock. */
 @Command(name = "lock", mixinStandardHelpOptions = true, description = "Waits for a lock, and runs a command while it holds the lock.",
@@ -76,7 +76,7 @@ public final class LockCommand implements Callable<Integer> {
       while (!place.has("token")) {
         place = Endpoints.ok(endpoints.untilAnswered(Request.json("POST", path + "?wait=" + WAIT.toSeconds() + "s", body), err()));
       }
-      token.complete(place.path("token").asText());
+      token.complete(place.path("token").asString());
     } catch (IOException | InterruptedException | CommandFailedException e) {
       token.completeExceptionally(e);
     }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.ProgressDisplay;
@@ -13,6 +12,7 @@ import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.util.OptionalLong;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /** Deletes a range of keys, page by page. All pages share one session, so a repeated page is counted once. */
 final class RangeDeletion {
@@ -38,7 +38,7 @@ final class RangeDeletion {
         JsonNode page = deletePage(cursor);
         deleted += page.path("deleted").asLong();
         progress.advance(page.path("deleted").asLong());
-        cursor = page.path("cursor").asText("");
+        cursor = page.path("cursor").asString("");
       } while (!cursor.isEmpty());
       return OptionalLong.of(deleted);
     } catch (IOException | CommandFailedException failure) {

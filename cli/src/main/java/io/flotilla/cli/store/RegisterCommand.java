@@ -2,7 +2,6 @@ package io.flotilla.cli.store;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.store.KvCommand.Common;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla register}: runs single operations on registers, over HTTP. */
 @Command(name = "register", mixinStandardHelpOptions = true,
@@ -101,7 +101,7 @@ public final class RegisterCommand {
     if (common.json) {
       out().println(listed);
     } else {
-      listed.path("names").forEach(name -> out().println(Printable.line(name.asText())));
+      listed.path("names").forEach(name -> out().println(Printable.line(name.asString())));
     }
   }
 

@@ -36,7 +36,7 @@ final class RenewedLease implements AutoCloseable {
 
   /** Creates a lease and returns its id. */
   static String grant(Endpoints endpoints, String key, String ttl) throws IOException {
-    return Endpoints.ok(endpoints.write(Request.json("POST", "/v1/leases", Map.of("key", key, "ttl", ttl)))).path("lease").asText();
+    return Endpoints.ok(endpoints.write(Request.json("POST", "/v1/leases", Map.of("key", key, "ttl", ttl)))).path("lease").asString();
   }
 
   static String pathOf(String id) {
@@ -47,7 +47,7 @@ final class RenewedLease implements AutoCloseable {
   static RenewedLease start(Endpoints endpoints, String id, PrintWriter err) throws IOException {
     Request keepAlive = Request.of("POST", pathOf(id) + "/keepalive");
     long sentNanos = System.nanoTime();
-    String ttl = Endpoints.ok(endpoints.send(keepAlive)).path("ttl").asText();
+    String ttl = Endpoints.ok(endpoints.send(keepAlive)).path("ttl").asString();
     RenewedLease lease = new RenewedLease(endpoints, keepAlive, ConfigFactory.parseMap(Map.of("ttl", ttl)).getDuration("ttl"), sentNanos, err);
     lease.renewer.start();
     lease.giveUpIfLate();

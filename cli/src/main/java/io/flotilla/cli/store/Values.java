@@ -1,12 +1,12 @@
 package io.flotilla.cli.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.RawText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and prints the values of keys and registers. */
 final class Values {
@@ -31,7 +31,7 @@ final class Values {
 
   /** The answer to a write as words, such as {@code version 2 revision 17}. */
   static String describe(JsonNode answer) {
-    return answer.propertyStream().map(field -> field.getKey() + " " + field.getValue().asText())
+    return answer.propertyStream().map(field -> field.getKey() + " " + field.getValue().asString())
         .collect(Collectors.joining(" "));
   }
 }

@@ -1,7 +1,5 @@
 package io.flotilla.cli.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -18,6 +16,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** {@code flotilla watch}: prints events. It uses long polls, so that each request can go to another node. */
 @Command(name = "watch", mixinStandardHelpOptions = true, description = "Prints each change of keys or of a lock, one line for each revision.",
@@ -55,14 +55,14 @@ public final class WatchCommand implements Callable<Integer> {
     Endpoints endpoints = options.open(WAIT.multipliedBy(2));
     PrintWriter out = spec.commandLine().getOut();
     String path = "/v1/watch?" + subject.parameter();
-    String next = after != null ? after : Endpoints.ok(endpoints.send(Request.get(path + "&wait=0s"))).path("next").asText();
+    String next = after != null ? after : Endpoints.ok(endpoints.send(Request.get(path + "&wait=0s"))).path("next").asString();
     while (true) {
       Request poll = Request.get("%s&wait=%ds&after=%s".formatted(path, WAIT.toSeconds(), Endpoints.encode(next)));
       JsonNode page = Endpoints.ok(endpoints.untilAnswered(poll, spec.commandLine().getErr()));
       for (JsonNode event : page.path("events")) {
         out.println(json ? event : lineOf(event));
       }
-      next = page.path("next").asText();
+      next = page.path("next").asString();
     }
   }
 
@@ -70,9 +70,9 @@ public final class WatchCommand implements Callable<Integer> {
   private static String lineOf(JsonNode event) throws IOException {
     StringJoiner line = new StringJoiner("; ", event.path("revision") + " ", "");
     for (JsonNode change : event.path("changes")) {
-      line.add(change.path("op").asText() + " " + (change.has("key") ? change.path("key") : change.path("lock") + " token " + change.path("token"))
-          + (change.has("value") ? " = " + TextNode.valueOf(RawText.of(change.path("value").binaryValue()))
-              : " (" + change.path("reason").asText() + ")"));
+      line.add(change.path("op").asString() + " " + (change.has("key") ? change.path("key") : change.path("lock") + " token " + change.path("token"))
+          + (change.has("value") ? " = " + StringNode.valueOf(RawText.of(change.path("value").binaryValue()))
+              : " (" + change.path("reason").asString() + ")"));
     }
     return line.toString();
   }

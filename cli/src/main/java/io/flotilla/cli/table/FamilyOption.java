@@ -2,11 +2,11 @@ package io.flotilla.cli.table;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.text.Printable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A family as the command line writes it, such as {@code page:versions=3,max-age=30d}. The node checks the name and the
@@ -42,6 +42,6 @@ record FamilyOption(String name, JsonNode rules) {
 
   String rulesText() {
     return "versions=" + rules.path("versions").asInt(1)
-        + (rules.hasNonNull("maxAge") ? ",max-age=" + rules.path("maxAge").asText() : "");
+        + (rules.hasNonNull("maxAge") ? ",max-age=" + rules.path("maxAge").asString() : "");
   }
 }

@@ -1,6 +1,5 @@
 package io.flotilla.cli.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.store.KvCommand;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** The options of {@code get} and {@code scan}: which cells they read, and how they print them. */
 final class ReadOptions {
@@ -72,7 +72,7 @@ final class ReadOptions {
       return;
     }
     for (JsonNode cell : row.path("cells")) {
-      out.println(start + String.join("\t", Printable.line(cell.path("column").asText()), cell.path("timestamp").asText(),
+      out.println(start + String.join("\t", Printable.line(cell.path("column").asString()), cell.path("timestamp").asString(),
           Printable.line(cell.path("value").binaryValue())));
     }
   }

@@ -4,8 +4,6 @@ import static io.flotilla.cli.common.Json.JSON;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The work of {@code tables create}: reads the definition, and writes it again with the named rules. */
 record TableChange(String table, List<FamilyOption> named) {
@@ -37,11 +37,11 @@ record TableChange(String table, List<FamilyOption> named) {
 
   /** Names all families with all rules, because older nodes reset the rules that a request leaves out. */
   private Request requestAfter(JsonNode before) throws IOException {
-    ObjectNode families = before.has("families") ? before.get("families").deepCopy() : JSON.createObjectNode();
+    ObjectNode families = before.has("families") ? before.get("families").asObject().deepCopy() : JSON.createObjectNode();
     named.forEach(family -> families.withObjectProperty(family.name()).setAll((ObjectNode) family.rules()));
     Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
     if (before.has("revision")) { // Otherwise a copy at a stalled node could undo a later change.
-      headers.put("Flotilla-Revision", before.get("revision").asText());
+      headers.put("Flotilla-Revision", before.get("revision").asString());
     }
     return new Request("PUT", TablesCommand.pathOf(table), headers, JSON.writeValueAsBytes(Map.of("families", families)));
   }
@@ -62,6 +62,6 @@ record TableChange(String table, List<FamilyOption> named) {
 
   private static List<String> changeOf(String rule, JsonNode before, JsonNode after) {
     return before.equals(after) ? List.of()
-        : List.of("  %s %s -> %s".formatted(rule, before.asText("none"), after.asText("none")));
+        : List.of("  %s %s -> %s".formatted(rule, before.asString("none"), after.asString("none")));
   }
 }

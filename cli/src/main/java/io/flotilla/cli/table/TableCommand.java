@@ -2,8 +2,6 @@ package io.flotilla.cli.table;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -31,6 +29,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla table}: reads and writes the rows of one table. Each write is one mutation with a session. */
 @Command(name = "table", mixinStandardHelpOptions = true, description = "Reads and writes the rows of a table.",
@@ -128,7 +128,7 @@ public final class TableCommand {
     Map<String, Object> page = new HashMap<>();
     do {
       ObjectNode part = (ObjectNode) Endpoints.ok(nodes.send(options.request(path, page)));
-      page.put("cursor", part.path("cursor").asText(null));
+      page.put("cursor", part.path("cursor").asString(null));
       options.print(part.without("cursor"), "", out());
     } while (page.get("cursor") != null);
     return 0;
@@ -181,14 +181,14 @@ public final class TableCommand {
       parameters.put("limit", Math.min(limit - rows + 1, PAGE_ROWS));
       JsonNode page = Endpoints.ok(nodes.send(options.request(path, parameters)));
       for (JsonNode row : page.path("rows")) {
-        String name = row.path("row").asText();
+        String name = row.path("row").asString();
         if (!name.equals(previous) && ++rows > limit) {
           return Optional.of(Printable.line(name));
         }
         previous = name;
         options.print(row, Printable.line(name) + "\t", out());
       }
-      parameters.put("cursor", page.path("cursor").asText(null));
+      parameters.put("cursor", page.path("cursor").asString(null));
     } while (parameters.get("cursor") != null);
     return Optional.empty();
   }

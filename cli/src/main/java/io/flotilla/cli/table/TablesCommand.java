@@ -3,7 +3,6 @@ package io.flotilla.cli.table;
 import static java.net.HttpURLConnection.HTTP_ACCEPTED;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
@@ -26,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code flotilla tables}: lists, creates, sweeps and drops tables. */
 @Command(name = "tables", mixinStandardHelpOptions = true, description = "Lists, creates and drops tables.",
@@ -52,7 +52,7 @@ public final class TablesCommand implements Callable<Integer> {
     }
     Tables list = new Tables("TABLE", "STATE", "FAMILIES");
     for (JsonNode table : listed.path("tables")) {
-      list.row(table.path("name").asText(), table.path("state").asText(), table.path("families").propertyStream()
+      list.row(table.path("name").asString(), table.path("state").asString(), table.path("families").propertyStream()
           .map(family -> new FamilyOption(family.getKey(), family.getValue()).text()).collect(Collectors.joining(" ")));
     }
     list.print(out());
@@ -86,7 +86,7 @@ public final class TablesCommand implements Callable<Integer> {
     JsonNode definition = Endpoints.ok(nodes.send(Request.get(pathOf(table))));
     // Otherwise a copy at a stalled node could drop a later table with this name. Older nodes have no incarnations.
     Map<String, String> headers = definition.has("incarnation")
-        ? Map.of("Flotilla-Incarnation", definition.path("incarnation").asText()) : Map.of();
+        ? Map.of("Flotilla-Incarnation", definition.path("incarnation").asString()) : Map.of();
     Answer answer = complete(nodes, new Request("DELETE", pathOf(table), headers, new byte[0]));
     if (answer.status() != HTTP_NOT_FOUND) {
       Endpoints.ok(answer);

@@ -3,8 +3,6 @@ package io.flotilla.cli.transfer;
 import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.Fields;
 import io.flotilla.kv.Key;
 import io.flotilla.work.CommandFailedException;
@@ -17,6 +15,8 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.QuoteMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Collects the rows of an export on the disk, and then writes them as CSV. Only the last row shows all columns of the
@@ -38,13 +38,13 @@ final class CsvTable {
 
   /** Takes a row of a scan, or the next part of it. */
   void add(JsonNode part) throws IOException {
-    String name = part.path("row").asText();
+    String name = part.path("row").asString();
     if (!row.equals(Optional.of(name))) {
       endRow();
       row = Optional.of(name);
     }
     for (JsonNode cell : part.path("cells")) {
-      String column = cell.path("column").asText();
+      String column = cell.path("column").asString();
       values.put(column, textOf(name, column, cell.path("value").binaryValue()));
       if (columns.add(column) && columns.size() > MAX_COLUMNS) {
         throw new CommandFailedException("the table has over %d columns; choose some with --columns, or use --format jsonl".formatted(MAX_COLUMNS));
@@ -83,7 +83,7 @@ final class CsvTable {
       Entry next = rows.next();
       JsonNode cells = JSON.readTree(next.value());
       printer.printRecord(Stream.concat(Stream.of(FormulaGuard.add(next.key().toString())),
-          columns.stream().map(column -> cells.has(column) ? FormulaGuard.add(cells.get(column).asText()) : null)));
+          columns.stream().map(column -> cells.has(column) ? FormulaGuard.add(cells.get(column).asString()) : null)));
     }
   }
 }

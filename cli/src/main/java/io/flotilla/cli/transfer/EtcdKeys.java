@@ -2,13 +2,13 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the output of {@code etcdctl get -w json}. etcdctl leaves out each field that is empty or 0, even a value. */
 final class EtcdKeys {
@@ -34,12 +34,12 @@ final class EtcdKeys {
   }
 
   private void requireComplete(JsonDocument document, JsonNode facts) throws BadFileException {
-    if (facts.path("more").asBoolean()) {
+    if (facts.path("more").asBoolean(false)) {
       throw document.refused("\"more\":true, so etcd has returned only a part of the keys; run etcdctl without --limit");
     }
-    if (facts.path("count").asLong() > document.entries()) {
+    if (facts.path("count").asLong(0) > document.entries()) {
       throw document.refused("\"count\":%s, but the input has %s; if you have removed some, remove \"count\" too"
-          .formatted(facts.path("count").asLong(), Quantities.count(document.entries(), "entry", "entries")));
+          .formatted(facts.path("count").asLong(0), Quantities.count(document.entries(), "entry", "entries")));
     }
     if (document.entries() > 0 && !hasValues) { // Otherwise --overwrite would empty all these keys.
       throw document.refused("no entry has a value; run etcdctl without --keys-only, or add \"value\":\"\" if all are empty");

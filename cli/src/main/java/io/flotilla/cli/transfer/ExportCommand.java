@@ -2,8 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
@@ -24,6 +22,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code flotilla kv export}. */
 @Command(name = "export", description = "Prints keys and values as JSON Lines, which 'kv import' reads.",
@@ -62,7 +62,7 @@ public final class ExportCommand implements Callable<Integer> {
         if (!Terminal.showsOutput()) { // A bar would run into the lines.
           progress.advance(page.path("items").size());
         }
-        next = Optional.ofNullable(page.path("cursor").textValue())
+        next = Optional.ofNullable(page.path("cursor").stringValue(null))
             .map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
       }
     }
@@ -81,7 +81,7 @@ public final class ExportCommand implements Callable<Integer> {
             .formatted(Printable.line(item.get("keyBytes").binaryValue())));
       }
       ObjectNode line =
-          JSON.createObjectNode().put("key", item.required("key").asText()).put("value", item.required("value").asText());
+          JSON.createObjectNode().put("key", item.required("key").asString()).put("value", item.required("value").asString());
       if (item.hasNonNull("lease")) {
         line.set("lease", item.get("lease"));
         leased++;

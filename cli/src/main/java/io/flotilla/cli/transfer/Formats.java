@@ -2,7 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads any input of an import. Bad input is a {@link BadFileException}. */
 final class Formats {

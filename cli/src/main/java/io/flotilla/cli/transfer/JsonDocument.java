@@ -2,11 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.backup.Fields;
@@ -14,6 +9,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
 
 /** One large JSON document with an array of entries. Only one entry is in memory at a time. */
 final class JsonDocument {
@@ -48,7 +50,7 @@ final class JsonDocument {
 
   /** Whether the field is there, and is not 0. Numbers of 64 bits are sometimes written as strings. */
   static boolean isSet(JsonNode entry, String name) {
-    return entry.hasNonNull(name) && !entry.get(name).asText().equals("0");
+    return entry.hasNonNull(name) && !entry.get(name).asString("").equals("0");
   }
 
   /** Skips the brace with which the document is known to begin. */
@@ -58,7 +60,7 @@ final class JsonDocument {
 
   /** Empty at the end of the object. */
   Optional<String> nextField() throws IOException {
-    return Optional.ofNullable(located(parser::nextFieldName));
+    return Optional.ofNullable(located(parser::nextName));
   }
 
   JsonNode nextValue() throws IOException {
@@ -89,26 +91,22 @@ final class JsonDocument {
   }
 
   /** etcdctl prints only one line, so the line alone would not help. */
-  private String place(JsonLocation location) {
+  private String place(TokenStreamLocation location) {
     return "line " + location.getLineNr() + (isInArray ? ", entry " + (entries + 1) : "");
   }
 
-  private interface Step<T> {
-    T run() throws IOException;
-  }
-
   /** Adds the place to a failure of the parser, or of the stream below it. */
-  private <T> T located(Step<T> step) throws IOException {
+  private <T> T located(Supplier<T> step) throws IOException {
     try {
-      return step.run();
-    } catch (JsonProcessingException malformed) {
+      return step.get();
+    } catch (JacksonIOException unreadable) {
+      throw switch (unreadable.getCause()) {
+        case CharacterCodingException _ -> refused("the text is not UTF-8, here or soon after");
+        case BadFileException damaged -> refused(damaged.getMessage());
+        case IOException other -> other;
+      };
+    } catch (JacksonException malformed) {
       throw refused(Fields.reasonOf(malformed));
-    } catch (NumberFormatException _) {
-      throw refused(Fields.HUGE_NUMBER);
-    } catch (CharacterCodingException _) {
-      throw refused("the text is not UTF-8, here or soon after");
-    } catch (BadFileException damaged) {
-      throw refused(damaged.getMessage());
     }
   }
 }

@@ -2,12 +2,12 @@ package io.flotilla.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.backup.Lines;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the rows of a table from JSON Lines. A line is either that of an export, with {@code row} and {@code cells}, or a

@@ -2,7 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.backup.age.Encryption;
@@ -35,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes keys of a file into a cluster that may be in use, and reports the result. Each method returns the exit status. */
 public record KeyImport(Retries nodes, AllowOpenOption allowOpen, boolean overwrites, boolean json, CommandLine command) {

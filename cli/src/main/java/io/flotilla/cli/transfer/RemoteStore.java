@@ -6,9 +6,6 @@ import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -25,6 +22,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The requests of an import. The limits of a batch are settings of the nodes, so a batch that is too large is halved. A
@@ -49,7 +49,7 @@ final class RemoteStore {
   /** The prefixes of the keys that the caller may write. */
   List<String> writablePrefixes() throws IOException {
     JsonNode caller = Endpoints.ok(nodes.send(Request.get("/v1/session")));
-    return caller.path("admin").asBoolean() ? List.of("") : caller.path("write").valueStream().map(JsonNode::asText).toList();
+    return caller.path("admin").asBoolean() ? List.of("") : caller.path("write").valueStream().map(JsonNode::asString).toList();
   }
 
   /** Refuses a value that is too large for the cluster. It sends as many bytes, with a condition that never holds. */

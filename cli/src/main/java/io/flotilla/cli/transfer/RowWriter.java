@@ -2,7 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
@@ -18,6 +17,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
 
 /** Writes the rows of a spool, several at a time. Each mutation has a session, so that a retry adds no second version. */
 final class RowWriter {
@@ -63,7 +63,7 @@ final class RowWriter {
     List<JsonNode> steps = new ArrayList<>();
     long bytes = 0;
     for (JsonNode set : JSON.readTree(row.value())) {
-      int size = set.path("value").asText().length();
+      int size = set.path("value").asString().length();
       if (!steps.isEmpty() && (steps.size() == MAX_STEPS || bytes + size > MAX_BYTES)) {
         mutate(row, steps, session);
         steps.clear();

@@ -2,7 +2,6 @@ package io.flotilla.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
@@ -22,6 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** The options and the work of {@code flotilla table TABLE export}. */
 public final class TableExport {
@@ -95,11 +95,11 @@ public final class TableExport {
         JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));
         for (JsonNode part : page.path("rows")) {
           action.run(part);
-          rows += part.path("row").asText().equals(previous) ? 0 : 1;
-          previous = part.path("row").asText();
+          rows += part.path("row").asString().equals(previous) ? 0 : 1;
+          previous = part.path("row").asString();
         }
         progress.advance(Terminal.showsOutput() ? 0 : page.path("rows").size());
-        next = Optional.ofNullable(page.path("cursor").textValue())
+        next = Optional.ofNullable(page.path("cursor").stringValue(null))
             .map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
       }
     }

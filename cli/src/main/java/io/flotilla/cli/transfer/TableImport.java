@@ -4,7 +4,6 @@ import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.backup.Fields;
@@ -42,6 +41,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
 
 /** The options and the work of {@code flotilla table TABLE import}. */
 public final class TableImport {
@@ -150,7 +150,7 @@ public final class TableImport {
     JsonNode rows = Endpoints.ok(nodes.send(Endpoints.Request.get(scan))).path("rows");
     if (!rows.isEmpty()) {
       throw new CommandFailedException(("the table already has the row %s, so nothing was imported. Give this file its own "
-          + "--row-prefix. To write to the numbered rows again, add --overwrite").formatted(Fields.quoted(rows.get(0).path("row").asText())));
+          + "--row-prefix. To write to the numbered rows again, add --overwrite").formatted(Fields.quoted(rows.get(0).path("row").asString())));
     }
   }
 

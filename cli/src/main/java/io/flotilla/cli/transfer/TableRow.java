@@ -2,11 +2,11 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.kv.row.TableNames;
 import java.io.IOException;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A row of a file, with the steps of the mutation that writes it. {@code place} is a text such as "line 7". */
 record TableRow(String place, String row, ArrayNode sets) {

@@ -1,6 +1,5 @@
 package io.flotilla.cli.zookeeper;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.calls.TreeCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import tools.jackson.databind.JsonNode;
 
 /** The routes under {@code /v1/zookeeper/import}. Each request is safe to repeat. */
 public final class RemoteTree implements TreeCalls {
@@ -89,9 +89,9 @@ public final class RemoteTree implements TreeCalls {
   private static State stateOf(Endpoints.Answer answer) throws IOException {
     JsonNode state = Endpoints.ok(answer);
     long maxDataBytes = state.path("maxDataBytes").asLong();
-    return new State(state.path("attempt").asLong(), state.path("phase").asText(),
-        new Tally(state.path("znodes").asLong(), state.path("checksum").asText()), state.path("zxid").asLong(),
-        Optional.ofNullable(state.path("whyUsed").textValue()),
+    return new State(state.path("attempt").asLong(), state.path("phase").asString(),
+        new Tally(state.path("znodes").asLong(), state.path("checksum").asString()), state.path("zxid").asLong(),
+        Optional.ofNullable(state.path("whyUsed").stringValue(null)),
         new ZnodeLimits(maxDataBytes, state.path("maxZnodeBytes").asLong(), state.path("maxAnswerBytes").asLong(maxDataBytes)),
         state.path("containerDelayMillis").asLong());
   }

@@ -2,7 +2,6 @@ package io.flotilla.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.flotilla.cli.common.AdminRequests;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class QuestionTest {
   @Command

@@ -3,9 +3,9 @@ package io.flotilla.cli.backup;
 import static io.flotilla.cli.common.Json.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class BackupStatusTest {
   @ParameterizedTest

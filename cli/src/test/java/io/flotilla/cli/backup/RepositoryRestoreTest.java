@@ -116,7 +116,7 @@ class RepositoryRestoreTest {
     Manifest begun = backUp();
     source.parts = List.of(Parts.FILES, Parts.ETCD);
     backUp();
-    unfinished = "{'sha256':'%s'}".formatted(begun.summary().path("sha256").asText());
+    unfinished = "{'sha256':'%s'}".formatted(begun.summary().path("sha256").asString());
 
     assertThat(restore()).isEqualTo(1);
     assertThat(restore("--only-etcd")).isEqualTo(1);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.LocalNode;
@@ -37,6 +35,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the files that {@code up} stores in the folder of a cluster. */
 class LocalFilesTest {
@@ -52,9 +52,9 @@ class LocalFilesTest {
   void nodesJsonHasTheDocumentedFields() throws IOException {
     NodesFile.write(folder, List.of(N1));
     JsonNode nodes = new ObjectMapper().readTree(folder.resolve("nodes.json").toFile());
-    assertThat(nodes.get(0).path("id").asText()).isEqualTo("n1");
+    assertThat(nodes.get(0).path("id").asString()).isEqualTo("n1");
     assertThat(nodes.get(0).path("pid").asLong()).isEqualTo(123);
-    assertThat(nodes.get(0).path("http").asText()).isEqualTo("http://127.0.0.1:8080");
+    assertThat(nodes.get(0).path("http").asString()).isEqualTo("http://127.0.0.1:8080");
     assertThat(NodesFile.read(folder)).containsExactly(N1);
     assertThat(NodesFile.endpoints(folder)).containsExactly(URI.create("http://127.0.0.1:8080"));
   }

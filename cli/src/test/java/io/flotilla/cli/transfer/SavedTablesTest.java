@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import java.io.ByteArrayInputStream;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Saves random tables in the ways that people do. An import must give that table or refuse a line, and never give another
@@ -60,7 +60,7 @@ class SavedTablesTest {
     Map<List<String>, String> cells = new HashMap<>();
     TableRow.Sink sink = row -> {
       for (JsonNode set : row.sets()) {
-        cells.put(List.of(row.row(), set.path("column").asText()), new String(set.path("value").binaryValue(), UTF_8));
+        cells.put(List.of(row.row(), set.path("column").asString()), new String(set.path("value").binaryValue(), UTF_8));
       }
     };
     try (Content content = Content.of(new ByteArrayInputStream(saved.bytes))) {

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
 import io.flotilla.backup.Lines;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tables in CSV and JSON Lines. In the sources, a slash ends a line, and a backtick is a quotation mark. */
 class TableFilesTest {
@@ -237,7 +237,7 @@ class TableFilesTest {
   private static void add(TableRow row, Map<String, Map<String, String>> table) throws IOException {
     Map<String, String> cells = new TreeMap<>();
     for (JsonNode set : row.sets()) {
-      cells.put(set.path("column").asText(), new String(set.path("value").binaryValue(), UTF_8));
+      cells.put(set.path("column").asString(), new String(set.path("value").binaryValue(), UTF_8));
     }
     table.put(row.row(), cells);
   }

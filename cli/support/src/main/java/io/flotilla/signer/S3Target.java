@@ -1,7 +1,5 @@
 package io.flotilla.signer;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.os.UserPaths;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The endpoints of an S3 store, and what a client needs to sign for them. There is no default host. */
 public record S3Target(List<URI> endpoints, ClientKey key, String region) {
@@ -64,9 +64,9 @@ public record S3Target(List<URI> endpoints, ClientKey key, String region) {
         throw new IOException("no cluster is running in %s: start one with 'up --files', or use --endpoint".formatted(data));
       }
       List<URI> endpoints = new ArrayList<>();
-      for (JsonNode node : new ObjectMapper().readTree(nodes.toFile())) {
+      for (JsonNode node : JsonMapper.shared().readTree(nodes)) {
         if (node.hasNonNull("s3")) {
-          endpoints.add(endpointFrom(nodes.toString(), node.get("s3").asText()));
+          endpoints.add(endpointFrom(nodes.toString(), node.get("s3").asString("")));
         }
       }
       if (endpoints.isEmpty()) {

@@ -2,7 +2,6 @@ package io.flotilla.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -64,6 +63,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.ObjectMapper;
 
 /** The build runs this class on Boot 4, and with {@code -Pfull} again on Boot 3. */
 @Tag("slow")
@@ -365,7 +365,7 @@ class FlotillaAutoConfigurationTest {
 
   private String newToken(String prefix) throws Exception {
     administer("PUT", "/shop", "{\"write\":[\"s3://logs/\",\"" + prefix + "\"]}");
-    return new ObjectMapper().readTree(administer("POST", "/shop/tokens", "{}")).get("token").asText();
+    return new ObjectMapper().readTree(administer("POST", "/shop/tokens", "{}")).get("token").asString();
   }
 
   /** Repeats the request during an election. */

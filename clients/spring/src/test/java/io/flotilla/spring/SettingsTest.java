@@ -2,8 +2,6 @@ package io.flotilla.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,17 +9,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SettingsTest {
   @Test
   void theMetadataForIdesAndTheManualListEachSetting() throws IOException {
     Path file = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
     JsonNode metadata = new ObjectMapper().readTree(file.toFile());
-    assertThat(metadata.findValuesAsText("name")).filteredOn(name -> name.startsWith("flotilla.")).isEqualTo(Settings.ALL);
+    assertThat(metadata.findValuesAsString("name")).filteredOn(name -> name.startsWith("flotilla.")).isEqualTo(Settings.ALL);
 
     List<String> manual = Files.readAllLines(Path.of("../../docs/spring.md"));
     for (JsonNode setting : metadata.get("properties")) {
-      String row = "| `%s` | %s".formatted(setting.get("name").asText(), setting.path("defaultValue").asText());
+      String row = "| `%s` | %s".formatted(setting.get("name").asString(), setting.path("defaultValue").asString());
       assertThat(manual).as(row).anyMatch(line -> line.startsWith(row));
     }
   }

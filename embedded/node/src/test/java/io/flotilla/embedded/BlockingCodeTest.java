@@ -3,8 +3,6 @@ package io.flotilla.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An application's code blocks on three nodes. Each node has one event loop, which must go on sending heartbeats. */
 @Tag("slow")
@@ -82,8 +82,8 @@ class BlockingCodeTest {
   private Map<String, Long> terms() throws Exception {
     Map<String, Long> terms = new TreeMap<>();
     for (JsonNode group : new ObjectMapper().readTree(Nodes.send(nodes.getFirst(), "GET", "/v1/groups").body()).path("groups")) {
-      if (group.path("leader").isTextual()) {
-        terms.put(group.path("id").asText(), group.path("term").asLong());
+      if (group.path("leader").isString()) {
+        terms.put(group.path("id").asString(), group.path("term").asLong());
       }
     }
     return terms;

@@ -2,8 +2,6 @@ package io.flotilla.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Five nodes in one JVM. The test proposes through n4, which lacks the machine and never crashes. */
 @Tag("slow")
@@ -51,7 +51,7 @@ class EmbeddedClusterTest {
   }
 
   private void awaitVoters(String... ids) throws Exception {
-    Nodes.await(() -> group().path("voters").valueStream().map(JsonNode::asText).toList(), List.of(ids));
+    Nodes.await(() -> group().path("voters").valueStream().map(JsonNode::asString).toList(), List.of(ids));
   }
 
   /** Crashes the leader while commands are in progress, and restarts it once they have their replies. */
@@ -59,7 +59,7 @@ class EmbeddedClusterTest {
     String leader = "";
     while (!nodes.containsKey(leader)) {
       Nodes.count(nodes.get("n4"));
-      leader = group().path("leader").asText();
+      leader = group().path("leader").asString();
     }
     MachineGroup counter = nodes.get("n4").group("counter").withTimeout(Nodes.LIMIT);
     CompletableFuture<Void> crashed = CompletableFuture.runAsync(nodes.get(leader)::crash, Thread::startVirtualThread);

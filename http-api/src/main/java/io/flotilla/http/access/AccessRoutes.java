@@ -1,7 +1,6 @@
 package io.flotilla.http.access;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.Permissions;
@@ -32,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/access}: names, their permissions and their tokens. */
 public final class AccessRoutes {
@@ -192,10 +192,10 @@ public final class AccessRoutes {
 
   private static List<String> prefixes(JsonFields body, String field) {
     List<JsonNode> elements = body.has(field) ? body.array(field) : List.of();
-    if (!elements.stream().allMatch(element -> element.isTextual() && StandardCharsets.UTF_8.newEncoder().canEncode(element.textValue()))) {
+    if (!elements.stream().allMatch(element -> element.isString() && StandardCharsets.UTF_8.newEncoder().canEncode(element.stringValue()))) {
       throw body.refused(field, "must be an array of prefixes, each a string of valid Unicode");
     }
-    return elements.stream().map(JsonNode::textValue).toList();
+    return elements.stream().map(JsonNode::stringValue).toList();
   }
 
   private static NameJson json(AccessList list, String name) {

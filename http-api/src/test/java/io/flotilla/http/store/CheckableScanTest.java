@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The pages of a checkable scan, with a border at {@code o/m}. In these keys, ÿ is a byte that is not UTF-8. */
 class CheckableScanTest {
@@ -30,9 +30,9 @@ class CheckableScanTest {
   @Test
   void theChecksOfThePagesCoverTheRangeAndStayInTheirShards() {
     JsonNode full = page(scan("o/"), Optional.of("o/c"), "o/a", "o/b");
-    KvRequest.Scan second = scan("o/").from(full.get("cursor").asText());
+    KvRequest.Scan second = scan("o/").from(full.get("cursor").asString());
     JsonNode atBorder = page(second, Optional.empty(), "o/c");
-    JsonNode last = page(scan("o/").from(atBorder.get("cursor").asText()), Optional.empty());
+    JsonNode last = page(scan("o/").from(atBorder.get("cursor").asString()), Optional.empty());
 
     assertThat(new CheckableScan(second, SHARDS).request().end()).contains("o/m".getBytes(UTF_8));
     assertThat(Stream.of(full, atBorder, last)).map(CheckableScanTest::checkOf)
@@ -44,7 +44,7 @@ class CheckableScanTest {
   void aBatchAcceptsTheChecksAtTheEdgesOfTheKeySpace() {
     JsonNode first = page(scan(""), Optional.empty());
     assertThat(checkOf(first)).isEqualTo(check("", "o/m", 0));
-    assertThat(checkOf(page(scan("").from(first.get("cursor").asText()), Optional.empty()))).isEqualTo(check("o/m", "", 0));
+    assertThat(checkOf(page(scan("").from(first.get("cursor").asString()), Optional.empty()))).isEqualTo(check("o/m", "", 0));
 
     String longest = "\u007f".repeat(KvLimits.MAX_KEY_BYTES);
     assertThat(checkOf(page(scan(longest), Optional.empty()))).isEqualTo(new Check.RangeIs(KeyRange.prefix(longest), 0, 7));
@@ -63,7 +63,7 @@ class CheckableScanTest {
   @Test
   void theRefusalOfABatchNamesTheBorder() {
     KvRequest.Batch batch = KvRequest.Batch.when(check("o/", "o0", 0));
-    assertThat(jsonOf(StoreAnswers.ofBatch(batch, new KvReply.Invalid("a border"), SHARDS)).get("border").asText())
+    assertThat(jsonOf(StoreAnswers.ofBatch(batch, new KvReply.Invalid("a border"), SHARDS)).get("border").asString())
         .isEqualTo("o/m");
   }
 

@@ -1,7 +1,5 @@
 package io.flotilla.soak.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -14,6 +12,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the archive's commands, one at a time. A command that fails is repeated, because a fault may be in progress. */
 public final class Operator {
@@ -53,15 +54,15 @@ public final class Operator {
   public void splitAt(String key) throws InterruptedException, TimeoutException {
     repeat("split a shard at " + key, deadline -> {
       JsonNode shard = shardOf(key, deadline);
-      return shard.path("start").asText().equals(key) ? "" : ask(deadline, "shards", "split", shard.get("id").asText(), "--at", key);
+      return shard.path("start").asString().equals(key) ? "" : ask(deadline, "shards", "split", shard.get("id").asString(), "--at", key);
     });
   }
 
   /** Moves the key's shard from g1 to g2, from g2 to g3, or from g3 to g1. */
   public void moveShardOf(String key) throws InterruptedException, TimeoutException {
-    String from = repeat("find the shard of " + key, deadline -> shardOf(key, deadline)).get("group").asText();
+    String from = repeat("find the shard of " + key, deadline -> shardOf(key, deadline)).get("group").asString();
     String to = "g" + (Integer.parseInt(from.substring(1)) % 3 + 1);
-    repeat("move the shard of " + key, deadline -> ask(deadline, "shards", "move", shardOf(key, deadline).get("id").asText(), "--to", to));
+    repeat("move the shard of " + key, deadline -> ask(deadline, "shards", "move", shardOf(key, deadline).get("id").asString(), "--to", to));
   }
 
   public void setQuota(String prefix, int keys) throws InterruptedException, TimeoutException {
@@ -148,7 +149,7 @@ public final class Operator {
     while (true) {
       try {
         return task.attempt(deadlineNanos);
-      } catch (IOException failure) {
+      } catch (IOException | JacksonException failure) {
         if (Time.nowNanos() + PAUSE.toNanos() > deadlineNanos) {
           throw new TimeoutException("could not %s within %d s: %s%s".formatted(what, LIMIT.toSeconds(), failure.getMessage(),
               before.map(reason -> "\nThe attempt before: " + reason).orElse("")));

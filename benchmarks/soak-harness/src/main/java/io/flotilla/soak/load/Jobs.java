@@ -1,6 +1,5 @@
 package io.flotilla.soak.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.client.Entry;
 import io.flotilla.client.Flotilla;
 import io.flotilla.soak.check.Rule;
@@ -13,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Runs one word count after another, from keys to keys. Each step can be repeated after a failure. */
 final class Jobs {
@@ -91,7 +91,7 @@ final class Jobs {
 
   private Phase submit() throws IOException, InterruptedException {
     Map<String, Object> job = Map.of("job", "wordcount", "input", List.of("kv:" + INPUT), "output", "kv:" + output());
-    id = rest.post(ROUTE, number, job).path("id").asText();
+    id = rest.post(ROUTE, number, job).path("id").asString();
     return Phase.RUNNING;
   }
 
@@ -103,7 +103,7 @@ final class Jobs {
     Map<String, String> written = client.scan(output()).stream().collect(Collectors.toMap(Entry::key, Entry::text));
     Map<String, String> expected = new TreeMap<>();
     counts.forEach((word, count) -> expected.put(output() + word, count.toString()));
-    rule.check(job.path("state").asText().equals("succeeded") && written.equals(expected),
+    rule.check(job.path("state").asString().equals("succeeded") && written.equals(expected),
         () -> "%s: %s has written %s".formatted(Time.text(Time.nowNanos()), job, written));
     return Phase.CLEARING;
   }

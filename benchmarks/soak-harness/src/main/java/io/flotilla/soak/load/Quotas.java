@@ -1,6 +1,5 @@
 package io.flotilla.soak.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.client.Entry;
 import io.flotilla.client.Flotilla;
 import io.flotilla.client.NotAppliedException;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Fills and empties a small quota again and again. Other quotas count the data of the other clients, and are never full. */
 final class Quotas {
@@ -89,7 +89,7 @@ final class Quotas {
   }
 
   private static void throwUnlessUsed(JsonNode quotas, String prefix, String unit, long stored) throws IOException {
-    boolean isExact = quotas.valueStream().filter(quota -> quota.path("prefix").asText().equals(prefix))
+    boolean isExact = quotas.valueStream().filter(quota -> quota.path("prefix").asString().equals(prefix))
         .anyMatch(quota -> quota.path("counted").asBoolean() && quota.path("used").path(unit).asLong() == stored);
     if (!isExact) {
       throw new IOException("%s has %d %s, but the quotas are %s".formatted(prefix, stored, unit, quotas));

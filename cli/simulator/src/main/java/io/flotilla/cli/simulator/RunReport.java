@@ -2,8 +2,6 @@ package io.flotilla.cli.simulator;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.cli.simulator.SimulationRuns.Tally;
 import io.flotilla.simulation.scenario.ScenarioRun;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the results of simulated runs once: at the end, or when the user presses Ctrl-C. */
 final class RunReport {

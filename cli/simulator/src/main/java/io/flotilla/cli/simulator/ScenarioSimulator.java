@@ -2,7 +2,6 @@ package io.flotilla.cli.simulator;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.cli.simulate.SeedRange;
 import io.flotilla.cli.simulate.Simulator;
@@ -22,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Finds the scenarios that the user has named, and plays them. */
 public final class ScenarioSimulator implements Simulator {

@@ -1,16 +1,17 @@
 package io.flotilla.client.internal;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A JSON object from an answer. Unknown fields are ignored, because answers may gain fields. Each getter throws a
@@ -30,7 +31,7 @@ public final class JsonObject {
   }
 
   static JsonObject parse(byte[] text, int from, int length) {
-    try (JsonParser parser = PARSERS.createParser(text, from, length)) {
+    try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), text, from, length)) {
       if (parser.nextToken() == JsonToken.START_OBJECT) {
         JsonObject object = readObject(parser);
         if (parser.nextToken() == null) {
@@ -38,20 +39,20 @@ public final class JsonObject {
         }
       }
       throw new MalformedAnswerException("it is not one JSON object");
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new MalformedAnswerException("it is not JSON");
     }
   }
 
-  private static JsonObject readObject(JsonParser parser) throws IOException {
+  private static JsonObject readObject(JsonParser parser) {
     Map<String, Object> fields = new HashMap<>();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       fields.put(name, readValue(parser, parser.nextToken()));
     }
     return new JsonObject(fields);
   }
 
-  private static List<Object> readArray(JsonParser parser) throws IOException {
+  private static List<Object> readArray(JsonParser parser) {
     List<Object> items = new ArrayList<>();
     for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
       items.add(readValue(parser, token));
@@ -59,11 +60,11 @@ public final class JsonObject {
     return items;
   }
 
-  private static Object readValue(JsonParser parser, JsonToken token) throws IOException {
+  private static Object readValue(JsonParser parser, JsonToken token) {
     return switch (token) {
       case START_OBJECT -> readObject(parser);
       case START_ARRAY -> readArray(parser);
-      case VALUE_STRING -> parser.getText();
+      case VALUE_STRING -> parser.getString();
       case VALUE_NUMBER_INT -> Long.valueOf(parser.getLongValue());
       case VALUE_NUMBER_FLOAT -> Double.valueOf(parser.getDoubleValue());
       case VALUE_TRUE, VALUE_FALSE -> Boolean.valueOf(parser.getBooleanValue());

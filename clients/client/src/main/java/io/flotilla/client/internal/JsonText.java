@@ -1,9 +1,9 @@
 package io.flotilla.client.internal;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Builds a JSON object for a request, on one line. Not thread-safe. */
 public final class JsonText {

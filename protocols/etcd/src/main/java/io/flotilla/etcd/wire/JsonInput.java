@@ -2,26 +2,24 @@ package io.flotilla.etcd.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.flotilla.codec.ByteWriter;
-import java.io.IOException;
+import io.flotilla.text.JsonErrors;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Translates requests from JSON to Protobuf's bytes. Like etcd, it skips the fields that it does not know. */
 public final class JsonInput {
   private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,20}");
-  /** Parts of the library's messages that only make sense to a Java programmer. */
-  private static final Pattern INTERNALS =
-      Pattern.compile(", from `[^`]*`| \\(start marker at .*| \\(maybe .*|: enable `.*", Pattern.DOTALL);
 
   private final JsonParser json;
 
@@ -35,7 +33,7 @@ public final class JsonInput {
    * @throws EtcdException the body is malformed, or has too many objects
    */
   public static List<byte[]> toProtobuf(Class<?> type, byte[] body, int maxMessages) {
-    try (JsonParser json = JSON.createParser(body)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
       List<byte[]> messages = new ArrayList<>();
       while (json.nextToken() != null) {
         if (messages.size() == maxMessages) {
@@ -44,21 +42,18 @@ public final class JsonInput {
         messages.add(new JsonInput(json).message(type, "the body", 0));
       }
       return messages;
-    } catch (JsonProcessingException malformed) {
-      throw EtcdError.invalid("malformed JSON: " + INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll(""))
-          .exception();
-    } catch (IOException malformed) { // The library reports malformed UTF-32 in this way.
-      throw EtcdError.invalid("malformed JSON: " + malformed.getMessage()).exception();
+    } catch (JacksonException malformed) {
+      throw EtcdError.invalid("malformed JSON: " + JsonErrors.plain(malformed.getOriginalMessage())).exception();
     }
   }
 
-  private byte[] message(Class<?> type, String name, int depth) throws IOException {
+  private byte[] message(Class<?> type, String name, int depth) {
     require(json.hasToken(JsonToken.START_OBJECT), name, "an object");
     if (depth > Protobuf.MAX_DEPTH) {
       throw EtcdError.TOO_MANY_OPERATIONS.exception();
     }
     ByteWriter out = new ByteWriter(0);
-    while (json.nextToken() == JsonToken.FIELD_NAME) {
+    while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       Optional<Schema.Slot> slot = Schema.of(type).withName(json.currentName());
       if (json.nextToken() == JsonToken.VALUE_NULL || slot.isEmpty()) {
         json.skipChildren();
@@ -74,7 +69,7 @@ public final class JsonInput {
     return out.toByteArray();
   }
 
-  private void writeValue(ByteWriter out, Schema.Slot slot, int depth) throws IOException {
+  private void writeValue(ByteWriter out, Schema.Slot slot, int depth) {
     Protobuf.tag(out, slot.number(), slot.isVarint() ? Protobuf.VARINT : Protobuf.WITH_LENGTH);
     switch (slot.kind()) {
       case NUMBER -> out.writeVarLong(number(slot));
@@ -86,7 +81,7 @@ public final class JsonInput {
     }
   }
 
-  private long number(Schema.Slot slot) throws IOException {
+  private long number(Schema.Slot slot) {
     String text = json.getValueAsString("");
     require(INTEGER.matcher(text).matches() && new BigInteger(text).bitLength() < Long.SIZE, slot.name(),
         "a whole number of 64 bits");
@@ -98,15 +93,15 @@ public final class JsonInput {
     return json.hasToken(JsonToken.VALUE_TRUE);
   }
 
-  private int constant(Schema.Slot slot) throws IOException {
+  private int constant(Schema.Slot slot) {
     List<String> names = slot.constants().stream().limit(slot.constants().size() - 1L).map(Object::toString).toList();
-    int number = names.indexOf(json.getText());
+    int number = names.indexOf(json.getString());
     require(number >= 0, slot.name(), "one of " + String.join(", ", names));
     return number;
   }
 
   /** The program base64 breaks long lines, and Protobuf's JSON allows the alphabet of URLs. */
-  private byte[] bytes(Schema.Slot slot) throws IOException {
+  private byte[] bytes(Schema.Slot slot) {
     try {
       return Base64.getDecoder().decode(text(slot).replace("\n", "").replace("\r", "").replace('-', '+').replace('_', '/'));
     } catch (IllegalArgumentException _) {
@@ -114,9 +109,9 @@ public final class JsonInput {
     }
   }
 
-  private String text(Schema.Slot slot) throws IOException {
+  private String text(Schema.Slot slot) {
     require(json.hasToken(JsonToken.VALUE_STRING), slot.name(), "a string");
-    return json.getText();
+    return json.getString();
   }
 
   private static void require(boolean holds, String name, String rule) {

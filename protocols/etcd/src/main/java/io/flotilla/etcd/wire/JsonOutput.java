@@ -2,13 +2,13 @@ package io.flotilla.etcd.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.Optional;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Translates one message from Protobuf's bytes to JSON, piece by piece. So a list of a gigabyte needs only the memory
@@ -41,7 +41,7 @@ public final class JsonOutput {
 
   /** The text as a string of JSON. */
   public static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
   }
 
   /** Returns the JSON that the next piece adds. */

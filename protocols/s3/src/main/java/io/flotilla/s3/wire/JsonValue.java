@@ -1,18 +1,17 @@
 package io.flotilla.s3.wire;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** A value in a request's JSON document. {@code malformed} is the error for a wrong type. */
 public record JsonValue(String name, Object value, S3Error malformed) {
@@ -21,7 +20,7 @@ public record JsonValue(String name, Object value, S3Error malformed) {
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build()).build();
 
   public static JsonValue parse(String document, S3Error malformed) {
-    try (JsonParser json = JSON.createParser(document)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), document)) {
       if (json.nextToken() == null) {
         throw malformed.because("The document is empty");
       }
@@ -30,19 +29,17 @@ public record JsonValue(String name, Object value, S3Error malformed) {
         throw malformed.because("The document must be one JSON object");
       }
       return root;
-    } catch (JsonProcessingException wrong) {
+    } catch (JacksonException wrong) {
       String line = wrong.getLocation() == null ? "" : " in line " + wrong.getLocation().getLineNr();
       throw malformed.because("The document is not valid JSON%s, repeats a field, or is nested too deeply".formatted(line));
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
     }
   }
 
   /** A number, a boolean and null become their texts. */
-  private static JsonValue read(JsonParser json, String name, S3Error malformed) throws IOException {
+  private static JsonValue read(JsonParser json, String name, S3Error malformed) {
     if (json.hasToken(JsonToken.START_OBJECT)) {
       Map<String, JsonValue> fields = new LinkedHashMap<>();
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         String field = json.currentName();
         json.nextToken();
         fields.put(field, read(json, field, malformed));
@@ -56,7 +53,7 @@ public record JsonValue(String name, Object value, S3Error malformed) {
       }
       return new JsonValue(name, new Items(items), malformed);
     }
-    return new JsonValue(name, json.getText(), malformed);
+    return new JsonValue(name, json.getString(), malformed);
   }
 
   private record Fields(Map<String, JsonValue> byName) {}
