@@ -18,6 +18,9 @@
     <summary.skip>${maven.test.skip}</summary.skip>
     <!-- The summary gets this value unless -Dgroups chooses areas. -->
     <groups/>
+    <!-- The scenarios compare the port with this server. Later ones answer SASL, missed events and internal opcodes in other ways.
+         Nodes and commands run in their own processes, with the product's version. -->
+    <zookeeper.version>3.9.5</zookeeper.version>
   </properties>
 
   <modules>

@@ -46,7 +46,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A test packs these into a job's jar. -->
+            <!-- A test packs these into a job's jar. They must be older than the node's. -->
             <id>old-slf4j</id><phase>process-test-resources</phase><goals><goal>unpack</goal></goals>
             <configuration>
               <skip>${maven.test.skip}</skip>

@@ -17,7 +17,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <scala.binary>2.13</scala.binary>
+    <!-- The latest for Scala 2.13. -->
     <scala.version>2.13.18</scala.version>
+    <!-- The manual of 1.5.0 tells applications to use exactly this version. Pekko 2 is not binary compatible with it. -->
     <pekko.version>1.7.0</pekko.version>
     <kryo.version>5.7.1</kryo.version>
     <!-- Released versions, with RocksDB 10.10, must read its files until an upgrade is finished. RollingUpgradeTest checks that. -->
@@ -40,10 +42,10 @@
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
-    <!-- The tests compare the port with this server. Later ones answer SASL, missed events and internal opcodes in other ways. -->
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <snappy.version>1.1.10.13</snappy.version>
+    <!-- 0.8.8 needs vertx-grpc 4.5.32, which Maven does not find. -->
     <jetcd.version>0.8.7</jetcd.version>
     <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
@@ -51,17 +53,19 @@
     <logback.version>1.6.10</logback.version>
     <!-- flotilla-junit and flotilla-testkit pass this version on to projects that use JUnit 5. -->
     <junit.version>5.14.5</junit.version>
+    <junit6.version>6.1.3</junit6.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
     <httpclient.version>5.7</httpclient.version>
     <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <shedlock.version>7.12.0</shedlock.version>
+    <shedlock.version>7.13.0</shedlock.version>
     <spring-boot.version>4.2.1</spring-boot.version>
+    <!-- The manual promises that flotilla-spring works with Boot 3.5 too. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
@@ -180,10 +184,12 @@
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version>
         <exclusions><exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion></exclusions>
       </dependency>
-      <!-- The command line reads ZooKeeper's folders with it, and the tests use its client and server. Neither needs native code for Netty. -->
+      <!-- The command line reads ZooKeeper's folders with it, and the tests use its client and server.
+           Neither needs native code for Netty, or SRV records. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
         <exclusions>
+          <exclusion><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
           <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>

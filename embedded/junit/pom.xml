@@ -33,4 +33,36 @@
       <version>${spring.version}</version><scope>provided</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Runs the tests again, with JUnit 6 instead of JUnit 5. -->
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>junit6</id><phase>integration-test</phase><goals><goal>test</goal></goals>
+                <configuration>
+                  <reportNameSuffix>junit6</reportNameSuffix>
+                  <systemPropertyVariables><junit.version>${junit6.version}</junit.version></systemPropertyVariables>
+                  <classpathDependencyExcludes><exclude>org.junit*:*</exclude></classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit6.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><version>${junit6.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -18,10 +18,12 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- parent/pom.xml says why it is not the latest. -->
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
+    <!-- The peer whose results the manual shows. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.5</version>
       <!-- Without a configuration, Logback would log every request. -->

@@ -7,6 +7,7 @@
   <version>2.0.0</version>
   <packaging>pom</packaging>
 
+  <!-- The manual shows the results of this HBase. SLF4J has the version that HBase uses. -->
   <dependencies>
     <dependency><groupId>org.apache.hbase</groupId><artifactId>hbase-server</artifactId><version>2.6.4-hadoop3</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.36</version></dependency>

@@ -7,6 +7,7 @@
   <version>2.0.0</version>
   <packaging>pom</packaging>
 
+  <!-- The manual's claim rests on a run with these versions. Change them only with a new run. -->
   <dependencies>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>1.9.2</version></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-data</artifactId><version>1.9.2</version></dependency>

@@ -7,6 +7,7 @@
   <version>2.0.0</version>
   <packaging>pom</packaging>
 
+  <!-- Kafka 4 does not use ZooKeeper. The manual shows the results of this version, and SLF4J has the one that Kafka uses. -->
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>3.9.1</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.36</version></dependency>

@@ -7,6 +7,7 @@
   <version>2.0.0</version>
   <packaging>pom</packaging>
 
+  <!-- The manual shows the results of this version. -->
   <dependencies>
     <!-- Solr's server with Jetty. Maven Central does not have Solr's start scripts. -->
     <dependency><groupId>org.apache.solr</groupId><artifactId>solr-test-framework</artifactId><version>9.10.1</version></dependency>

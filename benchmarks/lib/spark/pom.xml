@@ -8,6 +8,7 @@
   <version>2.0.0</version>
   <packaging>pom</packaging>
 
+  <!-- The manual shows the results of these versions. -->
   <properties>
     <hadoop.version>3.4.1</hadoop.version>
     <spark.version>4.0.0</spark.version>
@@ -35,7 +36,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- What the sources in s3a need: Hadoop's tests of a file system. -->
+      <!-- What the sources in s3a need: Hadoop's tests of a file system, with their versions of JUnit and AssertJ. -->
       <id>contracts</id>
       <dependencies>
         <dependency>
