@@ -20,14 +20,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs ESLint, Pyflakes and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
- * {@code .ci/eslint.config.mjs} has the rules for JavaScript.
+ * {@code npm ci --prefix .ci} installs ESLint, and {@code .ci/eslint.config.mjs} has its rules.
  */
 @Tag("slow")
 @Tag("merge")
 class LintTest {
   @Test
   void javaScriptPassesEslint() throws Exception {
-    lint(List.of("eslint", "--max-warnings", "0", "--config", ".ci/eslint.config.mjs"), file -> file.toString().matches(".*\\.m?js"));
+    lint(List.of(HOME + "/.ci/node_modules/.bin/eslint", "--max-warnings", "0", "--config", ".ci/eslint.config.mjs"),
+        file -> file.toString().matches(".*\\.m?js"));
   }
 
   @Test
@@ -41,9 +42,9 @@ class LintTest {
   }
 
   private static void lint(List<String> linter, Predicate<Path> isChecked) throws IOException, InterruptedException {
-    String program = linter.getFirst();
+    String program = Path.of(linter.getFirst()).getFileName().toString();
     boolean isInstalled = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder).resolve(linter.getFirst())));
     assumeTrue(isInstalled || System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains(program), "needs " + program);
     List<String> files = Checkout.files().stream().filter(isChecked).map(file -> HOME.relativize(file).toString()).toList();
     assertThat(files).isNotEmpty();
