@@ -167,7 +167,7 @@
         <dependencies>
           <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
         </dependencies>
-        <configuration><executable>${jdk.bin}java</executable></configuration>
+        <configuration><executable>${java.home}/bin/java</executable></configuration>
         <executions>
           <execution>
             <id>error-prone</id><phase>pre-integration-test</phase><goals><goal>exec</goal></goals>

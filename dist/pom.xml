@@ -106,7 +106,7 @@
               <execution>
                 <phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>${jdk.bin}jlink</executable>
+                  <executable>${java.home}/bin/jlink</executable>
                   <arguments>
                     <argument>@src/assembly/jlink.options</argument>
                     <argument>--output=${project.build.directory}/runtime</argument>

@@ -71,9 +71,8 @@
     <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/base/target</javac.archive.directory>
-    <toolchain.phase>validate</toolchain.phase>
-    <!-- What comes before the name of a JDK's program. A toolchain finds the program by its name alone. -->
-    <jdk.bin/>
+    <!-- Otherwise the compiler plugin could run another JDK's javac from the PATH. -->
+    <maven.compiler.executable>${java.home}/bin/javac</maven.compiler.executable>
     <client.shade.phase>package</client.shade.phase>
     <client.jar.always>true</client.jar.always>
     <errorprone.version>2.54.0</errorprone.version>
@@ -337,18 +336,12 @@
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
-            <configuration><rules><requireMavenVersion><version>[3.10,)</version></requireMavenVersion></rules></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
-        <executions>
-          <execution>
-            <!-- Finds an installed JDK by itself, if Maven runs on an older one. Maven then warns that the goal is not marked as
-                 thread-safe, but it only reads after the first module. -->
-            <phase>${toolchain.phase}</phase><goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -396,7 +389,6 @@
         <configuration>
           <java>
             <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/test/shared/**/*.java</include></includes>
-            <!-- No parser-based formatter: they parse with the JDK that runs Maven, which may be older than our source. -->
             <importOrder/>
             <forbidWildcardImports/>
             <indent><spaces>true</spaces><spacesPerTab>2</spacesPerTab></indent>
@@ -429,16 +421,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Maven's own JDK needs no toolchain. The paths keep the plugins from running another JDK's programs from the PATH. -->
-      <id>own-jdk</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties>
-        <toolchain.phase>none</toolchain.phase>
-        <jdk.bin>${java.home}/bin/</jdk.bin>
-        <maven.compiler.executable>${jdk.bin}javac</maven.compiler.executable>
-      </properties>
-    </profile>
     <profile>
       <!-- Gives each library a jar of sources and one of Javadoc. -->
       <id>release</id>
@@ -497,7 +479,7 @@
     </profile>
     <profile>
       <!-- The build of the script 'flotilla': only the jars, without any check. It has its own folder, so other builds neither skip their
-           checks nor replace the jars of a running cluster. Maven must run on a JDK 25, because the compiler runs inside it. -->
+           checks nor replace the jars of a running cluster. -->
       <id>launcher</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>

@@ -5,6 +5,7 @@ set -euo pipefail
 
 root="$SANDBOX/machine"
 mkdir -p "$root"/{usr,opt,etc/systemd/system,local/bin}
+ln -s /opt/java/bin/java "$root/local/bin/java"
 cp /etc/{os-release,login.defs} "$root/etc"
 # Otherwise this is a first boot, which enables the services that wait for a network.
 systemd-id128 new >"$root/etc/machine-id"

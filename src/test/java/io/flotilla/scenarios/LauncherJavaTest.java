@@ -9,20 +9,16 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the launcher finds Java. Its copy needs a version that no machine has, so it finds only the JDKs of a test. */
+/** How the launcher finds Java. Its copy needs a version that no machine has, so it accepts only the JDKs of a test. */
 class LauncherJavaTest {
   private static final int NEEDED = 999;
-  private static final String NONE = "found no JDK " + NEEDED;
 
   @TempDir
   private Path home;
@@ -32,67 +28,40 @@ class LauncherJavaTest {
     Files.createDirectories(home.resolve("archive/lib/cli"));
     String launcher = Files.readString(Path.of("flotilla"));
     write("archive/bin/flotilla", launcher.replaceFirst("NEEDED_JAVA=\\d+", "NEEDED_JAVA=" + NEEDED));
-    program("path/mvn", "exit 1");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {".gradle/jdks/a", ".jenv/versions/a", ".jbang/cache/jdks/a", ".asdf/installs/java/a",
-      ".jabba/jdk/a/Contents/Home", "Library/Java/JavaVirtualMachines/a/Contents/Home", "brew/opt/openjdk/libexec",
-      "brew/opt/openjdk@999/libexec/openjdk.jdk/Contents/Home"})
-  void findsTheJdkOfAnInstaller(String folder) throws Exception {
-    jdk(folder, NEEDED);
-    assertThat(launch(Map.of("HOMEBREW_PREFIX", home + "/brew"))).isEqualTo(folder);
+    program("path/java", "exit 1");
   }
 
   @Test
-  void findsTheJdkOfAnyVariableThatMavenReads() throws Exception {
-    assertThat(launch(Map.of("JAVA_HOME", jdk("old", 17), "JAVA_999_HOME", jdk("new", NEEDED)))).isEqualTo("new");
+  void theOrderIsRuntimeThenJavaHomeThenPath() throws Exception {
+    Files.createSymbolicLink(Files.createDirectory(home.resolve("links")).resolve("java"), Path.of(jdk("on path", NEEDED), "bin/java"));
+    String path = home + "/links:" + System.getenv("PATH");
+    assertThat(launch(Map.of("PATH", path))).isEqualTo("on path");
+    assertThat(launch(Map.of("PATH", path, "JAVA_HOME", jdk("old", 17)))).isEqualTo("on path");
+
+    Map<String, String> both = Map.of("PATH", path, "JAVA_HOME", jdk("named", NEEDED));
+    assertThat(launch(both)).isEqualTo("named");
+    jdk("archive/runtime", NEEDED);
+    assertThat(launch(both)).isEqualTo("archive/runtime");
   }
 
   @Test
-  void findsTheJdkOnWhichMavenRuns() throws Exception {
-    program("path/mvn", "echo 'Java version: 999, vendor: Some, Inc., runtime: %s'".formatted(jdk("my jdk", NEEDED)));
+  void followsTheShimOfAVersionManager() throws Exception {
+    shimOf(jdk("my jdk", NEEDED));
     assertThat(launch(Map.of())).isEqualTo("my jdk");
   }
 
   @Test
-  void findsAToolchainOfMavensInstallation() throws Exception {
-    program("path/mvn", "echo 'Maven home: %s/maven'".formatted(home));
-    write("maven/conf/toolchains.xml", "<jdkHome>%s</jdkHome>".formatted(jdk("shared", NEEDED)));
-    assertThat(launch(Map.of())).isEqualTo("shared");
+  void theErrorNamesEachJavaThatIsTooOld() throws Exception {
+    jdk(".sdkman/candidates/java/unused", NEEDED);
+    shimOf(jdk("eight", 8));
+    write("eight/release", "JAVA_VERSION=\"1.8.0_402\"\n");
+    assertThat(launch(Map.of("JAVA_HOME", jdk("old", 17)))).hasLineCount(1)
+        .contains("needs Java 999 or newer, but JAVA_HOME has Java 17 in %s/old, PATH has Java 8 in %<s/eight.".formatted(home));
   }
 
   @Test
-  void aToolchainMayUseVariablesButRunsNoCommand() throws Exception {
-    jdk("R&D/jdk", NEEDED);
-    write(".m2/toolchains.xml", """
-        <jdkHome>$(touch ran)${env.UNSET}</jdkHome>
-        <jdkHome>${env.HOME}/R&amp;D/${env.NAME}</jdkHome>
-        """);
-    assertThat(launch(Map.of("NAME", "jdk"))).isEqualTo("R&D/jdk");
-    assertThat(home.resolve("ran")).doesNotExist();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-  void findsTheFirstFittingToolchainInAnyLayout(int seed) throws Exception {
-    String old = jdk("old", 17);
-    String other = jdk("other", NEEDED);
-    List<String> tokens = List.of("\uFEFF<toolchains>", "<jdkHome>", old, "</jdkHome>", "<jdkHome>",
-        jdk("my jdk", NEEDED), "</jdkHome>", "<jdkHome>", other, "</jdkHome>", "</toolchains>");
-    List<String> fillers = List.of("", " ", "\n", "\r\n\t", "<!-- é -->", "<!--\n<jdkHome>" + other + "</jdkHome>-->");
-    Random random = new Random(seed);
-    StringBuilder file = new StringBuilder();
-    tokens.forEach(token -> file.append(token).append(fillers.get(random.nextInt(fillers.size()))));
-    write(".m2/toolchains.xml", file.toString());
-
-    assertThat(launch(Map.of())).as("%s", file).isEqualTo("my jdk");
-  }
-
-  @Test
-  void aDamagedFileGivesTheUsualAdvice() throws Exception {
-    write(".m2/toolchains.xml", "--><jdkHome>${env.<!--<jdkHome>");
-    assertThat(launch(Map.of())).hasLineCount(1).contains(NONE, "JAVA_HOME");
+  void theErrorSaysWhereThereIsNoJava() throws Exception {
+    assertThat(launch(Map.of("JAVA_HOME", "/missing"))).hasLineCount(1).contains("JAVA_HOME has no Java in /missing, PATH has no Java.");
   }
 
   /** Like a JVM in its first moments, this one has no handler for signals. */
@@ -136,6 +105,10 @@ class LauncherJavaTest {
     return home.resolve(folder).toString();
   }
 
+  private void shimOf(String jdk) throws IOException {
+    program("path/java", "echo '    java.home = %s' >&2".formatted(jdk));
+  }
+
   private void program(String name, String script) throws IOException {
     assertThat(write(name, "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true)).isTrue();
   }
@@ -148,9 +121,9 @@ class LauncherJavaTest {
   private String launch(Map<String, String> variables) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder("bash", "archive/bin/flotilla", "--version").directory(home.toFile());
     builder.environment().clear();
-    builder.environment().putAll(variables);
     builder.environment().putAll(
         Map.of("HOME", home.toString(), "XDG_CACHE_HOME", "none", "PATH", home + "/path:" + System.getenv("PATH")));
+    builder.environment().putAll(variables);
     Process process = builder.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
