@@ -10,11 +10,9 @@
   </parent>
   <artifactId>flotilla-client</artifactId>
   <name>Flotilla client</name>
-  <description>The client for Java 17: HTTP, tokens and TLS, without any dependency.</description>
+  <description>The thin client: HTTP, tokens and TLS, without any dependency.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- This module can be built without any other. -->
     <javac.archive.directory>${project.build.directory}</javac.archive.directory>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>

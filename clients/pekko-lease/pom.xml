@@ -10,11 +10,9 @@
   </parent>
   <artifactId>flotilla-pekko-lease</artifactId>
   <name>Flotilla lease for Pekko</name>
-  <description>The Lease of Pekko Coordination, on Java 17 or newer.</description>
+  <description>The Lease of Pekko Coordination.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
   </properties>
 

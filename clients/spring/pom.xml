@@ -10,11 +10,9 @@
   </parent>
   <artifactId>flotilla-spring</artifactId>
   <name>Flotilla for Spring</name>
-  <description>Auto-configuration for Spring Boot, and locks for Spring Integration and ShedLock, on Java 17 or newer.</description>
+  <description>Auto-configuration for Spring Boot, and locks for Spring Integration and ShedLock.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
   </properties>
 

@@ -10,17 +10,14 @@
   </parent>
   <artifactId>flotilla-junit</artifactId>
   <name>Flotilla JUnit extension</name>
-  <description>A cluster for the tests of an application, on Java 17 or newer.</description>
+  <description>A cluster for the tests of an application.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
-    <!-- It needs Java 25, and is loaded only for nodes in the test's JVM. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
     <!-- Only the tests of a Spring application load the class that uses these. -->

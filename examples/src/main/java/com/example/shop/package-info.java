@@ -1,2 +1,2 @@
-/** A shop that uses the thin client. Its source needs only Java 17. */
+/** A shop that uses the thin client. */
 package com.example.shop;

@@ -3,7 +3,6 @@ package io.flotilla.scenarios.build;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +25,6 @@ final class ErrorProne {
   private static final String PLUGIN = "-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN"
       + " -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF";
   private static final int THREADS = 2;
-  /** The major version of a class file is this much above the release of Java. */
-  private static final int VERSION_OFFSET = 44;
 
   private ErrorProne() {}
 
@@ -53,17 +50,15 @@ final class ErrorProne {
 
   /** Checks the sources that this goal of Maven's compiler plugin has compiled into the folder of classes. */
   private static boolean passes(Path target, String goal, Path classes) throws IOException {
-    List<Path> compiled = Modules.filesBelow(classes, ".class");
-    if (compiled.isEmpty()) {
+    if (Modules.filesBelow(classes, ".class").isEmpty()) {
       return true;
     }
     List<String> sources = new ArrayList<>();
     for (Path list : Modules.filesBelow(target.resolve("maven-status/maven-compiler-plugin").resolve(goal), "inputFiles.lst")) {
       sources.addAll(Files.readAllLines(list));
     }
-    int release = ClassFile.of().parse(compiled.getFirst()).majorVersion() - VERSION_OFFSET;
     String classPath = target.resolve("classes") + File.pathSeparator + Files.readString(target.resolve("class-path"));
-    List<String> options = List.of("--release", Integer.toString(release), "-cp", classPath, "-proc:none", "-Werror",
+    List<String> options = List.of("-cp", classPath, "-proc:none", "-Werror",
         "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "--should-stop=ifNoError=FLOW", PLUGIN);
 
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

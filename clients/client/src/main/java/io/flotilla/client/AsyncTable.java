@@ -151,7 +151,7 @@ public final class AsyncTable {
   }
 
   private <T> CompletableFuture<T> apply(String row, RowOperation operation, Function<RowResult, T> view) {
-    return mutate(row, Mutation.of(operation), done -> view.apply(done.results().get(0)));
+    return mutate(row, Mutation.of(operation), done -> view.apply(done.results().getFirst()));
   }
 
   /** See {@link Table#read(String)}. */

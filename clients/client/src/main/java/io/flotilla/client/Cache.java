@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Answers reads of one prefix from memory. Its reads are linearizable, like those of {@link Flotilla#get(String)}.
@@ -30,7 +29,7 @@ public final class Cache implements AutoCloseable {
   private final String prefix;
   private final String subject;
   private final HeldCache<Optional<Entry>> held;
-  private final Thread keeper = new Thread(this::runKeeper, "flotilla-client-cache");
+  private final Thread keeper = Thread.ofPlatform().name("flotilla-client-cache").daemon().unstarted(this::runKeeper);
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -46,7 +45,6 @@ public final class Cache implements AutoCloseable {
     }
     Cache cache = new Cache(prefix, new CacheRequests(transport, Keys.checkedPrefix(prefix)), maxBytes);
     cache.askForFirstHold();
-    cache.keeper.setDaemon(true);
     cache.keeper.start();
     transport.releases().add(cache.released);
     owner.add(cache::beginClose, cache.closed);
@@ -110,7 +108,7 @@ public final class Cache implements AutoCloseable {
 
   private void pause() {
     try {
-      TimeUnit.NANOSECONDS.sleep(held.pause().toNanos());
+      Thread.sleep(held.pause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

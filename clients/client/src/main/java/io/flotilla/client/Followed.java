@@ -68,7 +68,7 @@ public final class Followed implements AutoCloseable {
   static CompletableFuture<Followed> start(Transport transport, Resources owner, String prefix) {
     Followed followed = new Followed(transport, prefix);
     CompletableFuture<Followed> result = new CompletableFuture<>();
-    Futures.whenEnded(followed.load(), (ignored, failure) -> {
+    Futures.whenEnded(followed.load(), (_, failure) -> {
       owner.add(followed::close, followed.ended);
       if (failure != null) {
         result.completeExceptionally(failure);
@@ -114,7 +114,7 @@ public final class Followed implements AutoCloseable {
   }
 
   private void reloadIfFails(CompletionStage<Void> step) {
-    Futures.whenEnded(step, (ignored, failure) -> {
+    Futures.whenEnded(step, (_, failure) -> {
       if (failure == null || ended.isDone()) {
         return;
       }

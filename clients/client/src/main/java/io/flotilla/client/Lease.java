@@ -133,11 +133,11 @@ public final class Lease implements AutoCloseable {
     Release release = new Release(transport, request.expecting(404), () -> isFirst && mayBeInStore());
     if (isFirst) {
       Futures.continueWith(release.ended(), revoked, revoked::complete);
-      Futures.whenEnded(release.ended(), (ignored, failure) -> onRevocationEnded(failure));
+      Futures.whenEnded(release.ended(), (_, failure) -> onRevocationEnded(failure));
     }
     Duration patience = lost.isDone() ? Duration.ZERO : CALLBACK_LIMIT;
     giveUp();
-    Futures.whenEnded(Futures.succeedsWithin(patience, callbacksReturned, transport.tasks()), (ignored, none) -> release.send());
+    Futures.whenEnded(Futures.succeedsWithin(patience, callbacksReturned, transport.tasks()), (_, _) -> release.send());
     return release.firstCall();
   }
 
@@ -198,7 +198,7 @@ public final class Lease implements AutoCloseable {
     long sentNanos = System.nanoTime();
     CompletableFuture<String> renewed = send(Request.read("lease.renew", "renewal of a lease",
         message("POST").withSegment("keepalive"), Lease::idIn).withSilence(ttl.dividedBy(5)));
-    Futures.whenEnded(renewed, (ignored, failure) -> {
+    Futures.whenEnded(renewed, (_, failure) -> {
       if (failure == null) {
         onRenewed(sentNanos);
       } else if (Failures.isPassing(failure) && isValid()) {
@@ -292,7 +292,7 @@ public final class Lease implements AutoCloseable {
 
   void onReleasing(String lock, CompletableFuture<Void> answered) {
     CompletableFuture<Void> all = releases.merge(lock, answered, CompletableFuture::allOf);
-    Futures.whenEnded(all, (ignored, failure) -> releases.remove(lock, all));
+    Futures.whenEnded(all, (_, failure) -> releases.remove(lock, all));
   }
 
   @Override

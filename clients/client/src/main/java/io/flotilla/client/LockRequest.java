@@ -78,7 +78,7 @@ final class LockRequest {
    */
   static Reporter.Report beginReport(Transport transport, LockWait<?> result) {
     Reporter.Report report = transport.reporter().begin(ACQUIRE);
-    Futures.whenEnded(result, (ignored, failure) -> {
+    Futures.whenEnded(result, (_, failure) -> {
       if (failure == null) {
         report.cancel(); // Unless the report has ended, the caller has completed the result.
       } else {
@@ -95,14 +95,14 @@ final class LockRequest {
     transport.releases().add(reported);
     othersOfSameLock().forEach(LockRequest::leaveIfAbandoned);
     lease.requests().add(this);
-    Futures.whenEnded(left, (ignored, failure) -> lease.requests().remove(this));
+    Futures.whenEnded(left, (_, failure) -> lease.requests().remove(this));
     // Leaving begins before the caller learns of the end, so that the caller's next request waits for it.
     Futures.whenEnded(lease.dependent(turn), (lock, failure) -> {
       if (failure != null || lock.isEmpty()) {
         leave();
       }
       if (failure instanceof NotAppliedException claim) {
-        Futures.whenEnded(verified(claim), (verdict, none) -> reportFailure(verdict));
+        Futures.whenEnded(verified(claim), (verdict, _) -> reportFailure(verdict));
       } else if (failure != null) {
         reportFailure(failure);
       } else {
@@ -112,8 +112,8 @@ final class LockRequest {
         reported.complete(null);
       }
     });
-    Futures.whenEnded(result, (ignored, failure) -> turn.cancel(false));
-    Futures.whenEnded(lease.afterReleasesOf(wish.name()), (ignored, failure) -> join(false));
+    Futures.whenEnded(result, (_, failure) -> turn.cancel(false));
+    Futures.whenEnded(lease.afterReleasesOf(wish.name()), (_, failure) -> join(false));
   }
 
   private void reportFailure(Throwable failure) {
@@ -273,7 +273,7 @@ final class LockRequest {
       Futures.continueWith(lease.revoked(), withdrawn, withdrawn::complete);
     }
     Futures.whenEnded(ownsLease ? lease.end() : CompletableFuture.completedFuture(null),
-        (ignored, failure) -> left.complete(null));
+        (_, failure) -> left.complete(null));
   }
 
   /** A wait that the client's close has ended must not release the lock under another request's holder. */
@@ -302,7 +302,7 @@ final class LockRequest {
           return null;
         });
     Release release = new Release(transport, request.withStamp(stamp.next()).expecting(409), lease::mayBeInStore);
-    Futures.whenEnded(release.ended(), (ignored, failure) -> onLeaveEnded(failure));
+    Futures.whenEnded(release.ended(), (_, failure) -> onLeaveEnded(failure));
     release.send();
   }
 

@@ -35,7 +35,7 @@ final class Release {
   }
 
   private void follow(CompletableFuture<Void> call) {
-    Futures.whenEnded(call, (ignored, failure) -> {
+    Futures.whenEnded(call, (_, failure) -> {
       if (failure == null) {
         firstCall.complete(null);
         ended.complete(null);

@@ -44,7 +44,7 @@ public final class Transaction {
 
   /** The value of the key. A second read of the same key needs no request. */
   public Optional<byte[]> get(String key) {
-    return getAll(List.of(key)).get(0);
+    return getAll(List.of(key)).getFirst();
   }
 
   /** The value of the key as UTF-8 text. */

@@ -48,7 +48,7 @@ public final class Watch implements AutoCloseable {
     CompletableFuture<Watch> result = new CompletableFuture<>();
     Futures.continueWith(transport.send(request(topic, after, Duration.ZERO)), result, first -> {
       Watch watch = startAfter(transport, owner, topic, after.orElse(first.next()), listener);
-      Futures.whenEnded(watch.ended, (ignored, failure) -> {
+      Futures.whenEnded(watch.ended, (_, failure) -> {
         if (failure != null) {
           LOG.log(System.Logger.Level.WARNING, "The watch of " + topic + " has ended", failure);
         }

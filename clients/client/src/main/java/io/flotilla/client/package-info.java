@@ -1,5 +1,5 @@
 /**
- * The client for Java 17 and newer. It talks to the REST API, with tokens and TLS, and has no dependency.
+ * The thin client. It talks to the REST API, with tokens and TLS, and has no dependency.
  *
  * <p>Start with {@link io.flotilla.client.Flotilla}. An {@link io.flotilla.client.Operation}, a
  * {@link io.flotilla.client.Batch} or a {@link io.flotilla.client.Scan} describes a request with options. A

@@ -19,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many calls at once, and how close and an interrupt end them. */
@@ -107,7 +105,6 @@ class CallsInProgressTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void closeLeavesNoThreadAndNoConnection() {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     FakeNode node = cluster.node(CallsInProgressTest::echo);

@@ -15,7 +15,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** The cluster that the annotations of a class or method ask for. */
 record ClusterSpec(FlotillaTest wanted, Map<String, Integer> versions, boolean isShared) {
   private static final int MAX_NODES = 9;
-  private static final int EMBEDDED_JAVA = 25;
 
   static Optional<ClusterSpec> of(AnnotatedElement element) {
     Optional<FlotillaTest> test = AnnotationSupport.findAnnotation(element, FlotillaTest.class);
@@ -40,26 +39,11 @@ record ClusterSpec(FlotillaTest wanted, Map<String, Integer> versions, boolean i
   TestCluster create(Optional<String> home) {
     require(wanted.nodes() >= 1 && wanted.nodes() <= MAX_NODES, "nodes = " + wanted.nodes() + ": must be from 1 to " + MAX_NODES);
     require(!wanted.processes() || wanted.machines().length == 0, "machines need nodes in the test's JVM; remove processes = true");
-    checkJvm();
     Nodes nodes = wanted.processes() ? new ProcessNodes(home) : new EmbeddedNodes(List.of(wanted.machines()), versions);
     try {
       return new TestCluster(nodes, wanted.nodes(), List.of(wanted.config()), Files.createTempDirectory("flotilla-test-"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create a temporary folder for the cluster", e);
-    }
-  }
-
-  private void checkJvm() {
-    int java = Runtime.version().feature();
-    boolean hasEmbedded = ClusterSpec.class.getResource("/io/flotilla/embedded/FlotillaNode.class") != null;
-    require(wanted.processes() || java >= EMBEDDED_JAVA,
-        "nodes in the test's JVM need Java " + EMBEDDED_JAVA + ", and this is Java " + java + "; add processes = true");
-    require(wanted.processes() || hasEmbedded,
-        "nodes in the test's JVM need flotilla-embedded; remove its exclusion, or add processes = true");
-    if (java < EMBEDDED_JAVA && hasEmbedded) { // It harms only an application that uses Pekko.
-      System.getLogger(FlotillaTest.class.getName()).log(System.Logger.Level.WARNING, "On Java " + java
-          + ", exclude io.flotilla:flotilla-embedded from the dependency flotilla-junit. Otherwise an actor system of your own"
-          + " fails with UnsupportedClassVersionError.");
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Nodes in the test's JVM. Loading this class needs Java 25. */
+/** Nodes in the test's JVM. */
 final class EmbeddedNodes implements Nodes {
   private final List<FlotillaTest.Machine> machines;
   private final Map<String, Integer> versions;

@@ -25,9 +25,9 @@ public @interface FlotillaTest {
   int nodes() default 1;
 
   /**
-   * Whether each node is a process of its own. Otherwise the nodes run in the test's JVM, which must be Java 25 or newer.
+   * Whether each node is a process of its own. Otherwise the nodes run in the test's JVM.
    * The launcher is taken from the unpacked archive that the system property {@code flotilla-junit.home} or the variable
-   * {@code FLOTILLA_HOME} names, or else from the {@code PATH}. It finds a JDK 25 by itself.
+   * {@code FLOTILLA_HOME} names, or else from the {@code PATH}. It uses the archive's runtime, or else the test's JDK.
    */
   boolean processes() default false;
 

@@ -42,6 +42,7 @@ final class ProcessNodes implements Nodes {
         .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(logs.get(id).toFile()));
     // Such a variable would override the file, and could name a real data folder.
     builder.environment().keySet().removeIf(name -> name.startsWith("FLOTILLA_"));
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     processes.put(id, builder.start());
   }
 
@@ -61,7 +62,7 @@ final class ProcessNodes implements Nodes {
   private String lastLine(String id) {
     try {
       List<String> lines = new String(Files.readAllBytes(logs.get(id)), StandardCharsets.UTF_8).lines().toList();
-      return lines.isEmpty() ? "its log is empty" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "its log is empty" : lines.getLast();
     } catch (IOException unreadable) {
       return "its log cannot be read: " + unreadable;
     }

@@ -38,6 +38,10 @@ final class Attempt {
     return request.line.isPresent();
   }
 
+  boolean isLongPoll() {
+    return request.wait.isPositive();
+  }
+
   /** Without the stamp. */
   int lineLength() {
     return request.line.orElseThrow().length();

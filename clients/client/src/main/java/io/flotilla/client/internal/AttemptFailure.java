@@ -38,15 +38,14 @@ record AttemptFailure(Failure failure, boolean reachedNode, Retry retry) {
   }
 
   private static String describe(Throwable error) {
-    if (error instanceof MalformedAnswerException) {
-      return "returns a response that is not Flotilla's: " + error.getMessage();
-    } else if (error instanceof UnknownHostException) {
-      return "has an unknown host";
-    } else if (hasCause(error, CertificateException.class)) {
-      return "has a certificate that is not trusted, or is for another host: " + error.getMessage();
-    }
-    String detail = error.getMessage() == null ? "" : ": " + error.getMessage();
-    return error instanceof ConnectException ? "accepts no connection" : "fails" + detail;
+    return switch (error) {
+      case MalformedAnswerException _ -> "returns a response that is not Flotilla's: " + error.getMessage();
+      case UnknownHostException _ -> "has an unknown host";
+      case Throwable _ when hasCause(error, CertificateException.class) ->
+          "has a certificate that is not trusted, or is for another host: " + error.getMessage();
+      case ConnectException _ -> "accepts no connection";
+      default -> error.getMessage() == null ? "fails" : "fails: " + error.getMessage();
+    };
   }
 
   private static boolean hasCause(Throwable error, Class<? extends Throwable> type) {

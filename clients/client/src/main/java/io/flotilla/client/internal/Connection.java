@@ -31,6 +31,7 @@ final class Connection {
   /** Unlike an address, it has a letter and no colon. */
   private static final Pattern HOST_NAME = Pattern.compile("[^:]*[A-Za-z][^:]*");
 
+  final boolean isForLongPolls;
   private final Connections pool;
   private volatile Socket plain = newSocket();
   /** The same as {@code plain}, or TLS on top of it. */
@@ -42,7 +43,8 @@ final class Connection {
   private volatile boolean isWriting;
   private volatile boolean isClosed;
 
-  Connection(Connections pool) {
+  Connection(Connections pool, boolean isForLongPolls) {
+    this.isForLongPolls = isForLongPolls;
     this.pool = pool;
   }
 

@@ -5,11 +5,15 @@ import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 
-/** The connections to one URL. Each has a thread. Thread-safe. */
+/**
+ * The connections to one URL. Each has a thread, which is virtual for long polls, because a program may have thousands of watches. Other
+ * calls use other connections. Otherwise an application that occupies all carriers could delay the renewal of a lease. Thread-safe.
+ */
 final class Connections {
   private final URI url;
   private final Addresses addresses;
@@ -19,6 +23,7 @@ final class Connections {
   private final Executor threads;
   /** The last one was used last, so the others can reach their idle limit. */
   private final Deque<Connection> idle = new ArrayDeque<>();
+  private final Deque<Connection> idleForLongPolls = new ArrayDeque<>();
   private boolean isClosed;
 
   Connections(URI url, Tokens tokens, Optional<SSLContext> tls, Executor threads) {
@@ -64,42 +69,50 @@ final class Connections {
   }
 
   /** Sends on an idle connection, or on a new one. Does not block. */
-  void send(Exchange exchange) {
+  void send(Exchange exchange, boolean isLongPoll) {
     Connection connection;
     boolean isNew;
     synchronized (this) {
-      isNew = idle.isEmpty();
-      connection = isNew ? new Connection(this) : idle.removeLast();
+      isNew = idle(isLongPoll).isEmpty();
+      connection = isNew ? new Connection(this, isLongPoll) : idle(isLongPoll).removeLast();
       connection.exchange = Optional.of(exchange);
     }
-    if (isNew) {
-      threads.execute(() -> connection.run(exchange));
-    } else {
+    if (!isNew) {
       connection.send(exchange);
+    } else if (isLongPoll) {
+      Thread.ofVirtual().name("flotilla-client-poll").start(() -> connection.run(exchange));
+    } else {
+      threads.execute(() -> connection.run(exchange));
     }
+  }
+
+  private Deque<Connection> idle(boolean isForLongPolls) {
+    return isForLongPolls ? idleForLongPolls : idle;
   }
 
   /** The connection's exchange has ended. Returns false if the connection is no longer needed. */
   synchronized boolean onIdle(Connection connection) {
     connection.exchange = Optional.empty();
-    return !isClosed && connection.turn == addresses.turn() && idle.add(connection);
+    return !isClosed && connection.turn == addresses.turn() && idle(connection.isForLongPolls).add(connection);
   }
 
   /** Returns whether the connection was idle. Then it gets no further exchange. */
   synchronized boolean maybeRetire(Connection connection) {
-    return idle.remove(connection);
+    return idle(connection.isForLongPolls).remove(connection);
   }
 
   /** The connection has ended. Returns its latest exchange, which may lack its answer. */
   synchronized Optional<Exchange> remove(Connection connection) {
-    idle.remove(connection);
+    idle(connection.isForLongPolls).remove(connection);
     return connection.exchange;
   }
 
   /** Behind a load balancer, a lost machine leaves idle connections that are open but dead. So call this after a silence. */
   synchronized void closeIdle() {
-    idle.forEach(Connection::close);
-    idle.clear();
+    for (Deque<Connection> connections : List.of(idle, idleForLongPolls)) {
+      connections.forEach(Connection::close);
+      connections.clear();
+    }
   }
 
   /** From now on, each connection ends with its exchange. */

@@ -54,8 +54,9 @@ final class Endpoint {
 
       @Override
       public void onEnd(Head head, byte[] body, int length) {
-        // No other call waits for this connection, so its thread may run the callbacks.
-        callbacks.collect(() -> attempt.answer(Answer.of(head, body, length)), Runnable::run);
+        // No other call waits for this connection, so its thread may run the callbacks, unless it is virtual.
+        callbacks.collect(() -> attempt.answer(Answer.of(head, body, length)),
+            attempt.isLongPoll() ? connections.threads() : Runnable::run);
       }
 
       @Override
@@ -63,7 +64,7 @@ final class Endpoint {
         attempt.fail(error);
       }
     });
-    connections.send(exchange);
+    connections.send(exchange, attempt.isLongPoll());
     attempt.whenWithdrawn(exchange::abort);
   }
 

@@ -38,7 +38,7 @@ final class Pipeline implements Exchange.Party {
 
   void start() {
     timer = tasks.after(SLOT_TIME.toNanos(), this::onSlow);
-    endpoint.connections().send(exchange);
+    endpoint.connections().send(exchange, false);
     attempts.forEach(attempt -> attempt.whenWithdrawn(this::abortIfUseless));
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The client's threads. Their number has no limit, so a user's callback that blocks cannot stop the renewal of a lease.
- * They are daemons, and end when they are idle. Thread-safe.
+ * They are not virtual, because callbacks that compute could then occupy all carriers. They are daemons, and end when they are idle. Thread-safe.
  */
 public final class Tasks implements Executor {
   /** A task that has not started yet. */
@@ -35,11 +35,7 @@ public final class Tasks implements Executor {
   }
 
   private static ThreadFactory daemons(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    };
+    return Thread.ofPlatform().name(name).daemon().factory();
   }
 
   @Override
