@@ -60,15 +60,39 @@ class EnvironmentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"LC_ALL=C", "LC_ALL=C.UTF-8", "env -i PATH=/usr/bin:/bin"})
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
+  @ValueSource(strings = {"LC_ALL=C", "env -u LC_ALL LANG=C", "LC_ALL=C.UTF-8", "env -i PATH=/usr/bin:/bin"})
   void everyEnvironmentGivesTheSameBytes(String environment) throws IOException, InterruptedException {
     assertThat(succeed("""
         %1$s ./flotilla kv put city/Köln ö > /dev/null
-        %1$s ./flotilla kv put city/Käln "$(printf '\\377')" > /dev/null
+        printf '\\377' | %1$s ./flotilla kv put city/Käln - > /dev/null
         %1$s ./flotilla kv scan --prefix city/
         %1$s ./flotilla lock é -- echo é.txt
         """.formatted(environment))).isEqualTo("city/Käln\t\\xff\ncity/Köln\tö\né.txt\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv put bad/$byte 1", "kv put bad/\uFFFD 1", "kv put bad/value $byte", "lock bad -- touch bad$byte",
+      "kv export bad$byte"})
+  void anArgumentThatIsNotUtf8IsRefused(String command) throws IOException, InterruptedException {
+    Cli.Result result = Cli.script(folder, "byte=$(printf '\\377'); LANG=C ./flotilla " + command);
+
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.err()).hasLineCount(1).contains("the argument '", "must be valid UTF-8");
+    assertThat(succeed("./flotilla kv scan --prefix bad/; ls")).doesNotContain("bad");
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "on macOS, the JVM always uses UTF-8")
+  void aSystemWithoutTheLocaleRefusesOnlyWhatIsNotAscii() throws IOException, InterruptedException {
+    Cli.Result result = Cli.script(folder, """
+        sed 's/C[.]UTF-8/missing.UTF-8/' flotilla > without-locale
+        bash without-locale kv put plain/Koeln 1 > /dev/null
+        bash without-locale kv put plain/Köln 1 || echo "status $?"
+        ./flotilla kv scan --prefix plain/
+        """);
+
+    assertThat(result.out()).isEqualTo("status 2\nplain/Koeln\t1\n");
+    assertThat(result.err()).contains("the argument 'plain/K", "install the locale C.UTF-8");
   }
 
   @Test

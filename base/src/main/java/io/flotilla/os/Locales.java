@@ -9,6 +9,12 @@ public final class Locales {
     return System.getProperty("sun.jnu.encoding", "UTF-8");
   }
 
+  /** Explains why this JVM cannot use an argument that has the replacement character. */
+  static String ruleForArguments() {
+    return charset().equals("UTF-8") ? "must be valid UTF-8, without U+FFFD; pass a binary value on standard input, with -"
+        : "is not valid in the locale's character set, %s; install the locale C.UTF-8, and start Java with it".formatted(charset());
+  }
+
   /** Explains why this JVM cannot use the name of a file. */
   public static String ruleForNames() {
     return charset().equals("UTF-8") ? "its name must be valid UTF-8, without a zero byte"

@@ -1,5 +1,6 @@
 package io.flotilla.os;
 
+import io.flotilla.text.Printable;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -51,21 +52,21 @@ public final class StandardStreams {
 
   private StandardStreams() {}
 
-  /** Runs a program with new streams and the exact bytes of its arguments. Returns its exit status, or 1 if output was lost. */
+  /** Runs a program with new streams. Returns its exit status, 1 if output was lost, or 2 if an argument has lost bytes. */
   public static int run(String[] arguments, ToIntFunction<String[]> program) {
     StandardStreams streams = new StandardStreams();
     System.setOut(new PrintStream(new BufferedOutputStream(streams.new Checked()), true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
-    String[] exact;
-    try {
-      exact = Arguments.restore(arguments);
-    } catch (IllegalArgumentException lost) {
-      System.err.println(lost.getMessage());
-      return 2;
+    for (String argument : arguments) {
+      // The JVM replaces the bytes that it cannot decode. Two different keys would so become the same one.
+      if (argument.contains("\uFFFD")) {
+        System.err.println("the argument '%s' %s".formatted(Printable.line(argument), Locales.ruleForArguments()));
+        return 2;
+      }
     }
     int status = 1;
     try {
-      status = program.applyAsInt(exact);
+      status = program.applyAsInt(arguments);
       System.out.flush();
     } catch (OutputFailedException _) {
       // Reported below, like a failure that the program has caught.

@@ -35,14 +35,11 @@ import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
 import io.flotilla.os.StandardStreams;
 import io.flotilla.terminal.Subcommand;
-import io.flotilla.text.Printable;
-import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -63,7 +60,6 @@ final class FlotillaCommand {
       EtcdCommands.class, LogLevelCommand.class, TablesCommand.class,
       TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, SimulateCommand.class,
       MakeCachesCommand.class, CompletionCommand.class);
-  private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 
   static final class Version implements IVersionProvider {
     @Override
@@ -117,18 +113,7 @@ final class FlotillaCommand {
     }
     CommandLine all = parsed.commandSpec().commandLine();
     all.setOut(PrintableWriter.around(all.getOut())).setErr(PrintableWriter.around(all.getErr()));
-    command.matchedArgs().forEach(FlotillaCommand::requireText);
     return new CommandLine.RunLast().execute(parsed);
-  }
-
-  /** Only values, and the arguments of other programs, may have any bytes. */
-  private static void requireText(CommandLine.Model.ArgSpec argument) {
-    for (String given : argument.originalStringValues()) {
-      if (!RawText.isUtf8(given) && !BINARY_LABELS.contains(argument.paramLabel())) {
-        throw new ParameterException(argument.command().commandLine(),
-            "%s '%s': must be UTF-8".formatted(argument.paramLabel(), Printable.line(given)));
-      }
-    }
   }
 
   private static int onFailure(Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed) throws Exception {

@@ -9,6 +9,6 @@ public final class Main {
   public static void main(String[] args) {
     // Otherwise the JDK's client drops the password of HTTPS_PROXY. It reads this property once, when it is loaded.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-    System.exit(StandardStreams.run(args, exact -> FlotillaCommand.commandLineFor(exact).execute(exact)));
+    System.exit(StandardStreams.run(args, checked -> FlotillaCommand.commandLineFor(checked).execute(checked)));
   }
 }

@@ -1,12 +1,7 @@
 package io.flotilla.cli.store;
 
 import io.flotilla.cli.common.Processes;
-import io.flotilla.os.Locales;
-import io.flotilla.text.RawText;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +11,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +45,7 @@ final class GuardedCommand implements AutoCloseable {
     if (!command.getFirst().contains("/") && Processes.onPath(command.getFirst()).isEmpty()) {
       throw new IOException("Cannot run program \"%s\": it is not on the PATH".formatted(command.getFirst()));
     }
-    ProcessBuilder builder = new ProcessBuilder(Stream.concat(setsid.stream(), exactly(command).stream()).toList()).inheritIO();
+    ProcessBuilder builder = new ProcessBuilder(Stream.concat(setsid.stream(), command.stream()).toList()).inheritIO();
     builder.environment().putAll(environment);
     Optional.ofNullable(System.getProperty(CALLERS_LOCALE))
         .ifPresent(locale -> builder.environment().compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale));
@@ -60,28 +54,6 @@ final class GuardedCommand implements AutoCloseable {
     Process process = builder.start();
     watchdog.guard(process);
     return new GuardedCommand(process, mark, setsid.isPresent(), watchdog);
-  }
-
-  /** The JVM passes on only what its locale can encode. A shell can produce any bytes. */
-  private static List<String> exactly(List<String> command) {
-    CharsetEncoder locale = Charset.forName(Locales.charset()).newEncoder();
-    boolean isAscii = command.stream().allMatch(word -> word.matches("\\p{ASCII}*"));
-    if (isAscii || (locale.charset().equals(StandardCharsets.UTF_8) && command.stream().allMatch(locale::canEncode))) {
-      return command;
-    }
-    return List.of("/bin/sh", "-c", command.stream().map(GuardedCommand::quoted).collect(Collectors.joining(" ", "exec ", "")));
-  }
-
-  private static String quoted(String word) {
-    StringBuilder quoted = new StringBuilder("'");
-    for (byte next : RawText.bytesOf(word)) {
-      if (next < 0) {
-        quoted.append("'\"$(printf '\\").append(Integer.toOctalString(next & 0xFF)).append("')\"'");
-      } else {
-        quoted.append(next == '\'' ? "'\\''" : Character.toString(next));
-      }
-    }
-    return quoted.append('\'').toString();
   }
 
   CompletableFuture<Process> onExit() {

@@ -12,10 +12,10 @@ import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Printable;
-import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ public final class KvCommand {
   public static final class Amount implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-      return Decimal.parse(RawText.bytesOf(text)).orElseThrow(() ->
+      return Decimal.parse(text.getBytes(StandardCharsets.UTF_8)).orElseThrow(() ->
           new TypeConversionException("'%s': must be a whole number of 64 bits".formatted(Printable.line(text))));
     }
   }
@@ -130,9 +130,6 @@ public final class KvCommand {
   static final class KeyText implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      if (!RawText.isUtf8(text)) {
-        throw new TypeConversionException("'%s': must be UTF-8".formatted(Printable.line(text)));
-      }
       try {
         return Key.of(text).toString();
       } catch (IllegalArgumentException refused) {

@@ -4,10 +4,10 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.terminal.Interruption;
-import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class LockCommand implements Callable<Integer> {
   /** Needs no session: a late copy of the request cannot take the lock again, because the lease is revoked at the end. */
   private void awaitToken(Endpoints endpoints, String id, CompletableFuture<String> token) {
     String path = "/v1/locks/" + Endpoints.encode(name);
-    Map<String, Object> body = Map.of("lease", id, "permits", permits, "value", RawText.bytesOf(value));
+    Map<String, Object> body = Map.of("lease", id, "permits", permits, "value", value.getBytes(StandardCharsets.UTF_8));
     try {
       JsonNode place = Endpoints.ok(endpoints.untilAnswered(Request.json("POST", path, body), err()));
       if (!place.has("token")) {

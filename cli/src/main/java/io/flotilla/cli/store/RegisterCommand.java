@@ -7,11 +7,11 @@ import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.store.KvCommand.Common;
 import io.flotilla.kv.register.Registers;
 import io.flotilla.text.Printable;
-import io.flotilla.text.RawText;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -48,7 +48,7 @@ public final class RegisterCommand {
   static final class Name implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      int bytes = RawText.bytesOf(text).length;
+      int bytes = text.getBytes(StandardCharsets.UTF_8).length;
       if (bytes == 0 || bytes > Registers.MAX_NAME_BYTES) {
         throw new TypeConversionException(bytes + " bytes: must be 1 to " + Registers.MAX_NAME_BYTES);
       }

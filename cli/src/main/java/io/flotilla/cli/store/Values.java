@@ -5,6 +5,7 @@ import io.flotilla.text.RawText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +17,7 @@ final class Values {
 
   /** The bytes of the argument, or standard input if it is {@code -}. */
   static InputStream open(String argument) {
-    return argument.equals(STANDARD_INPUT) ? System.in : new ByteArrayInputStream(RawText.bytesOf(argument));
+    return argument.equals(STANDARD_INPUT) ? System.in : new ByteArrayInputStream(argument.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Redirected output is exactly the value. A terminal gets escapes and a final newline. */

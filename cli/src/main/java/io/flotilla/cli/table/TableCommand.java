@@ -10,9 +10,9 @@ import io.flotilla.cli.store.KvCommand;
 import io.flotilla.cli.transfer.TableExport;
 import io.flotilla.cli.transfer.TableImport;
 import io.flotilla.text.Printable;
-import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +74,7 @@ public final class TableCommand {
     }
     List<ObjectNode> operations = new ArrayList<>();
     for (ColumnValue cell : cells) {
-      byte[] value = cell.value().equals(STANDARD_INPUT) ? System.in.readAllBytes() : RawText.bytesOf(cell.value());
+      byte[] value = cell.value().equals(STANDARD_INPUT) ? System.in.readAllBytes() : cell.value().getBytes(StandardCharsets.UTF_8);
       ObjectNode set = operation("set").put("column", cell.column()).put("value", value);
       operations.add(timestamp == null ? set : set.put("timestamp", timestamp));
     }
