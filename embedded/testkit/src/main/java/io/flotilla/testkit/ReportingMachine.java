@@ -3,10 +3,10 @@ package io.flotilla.testkit;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,12 +16,21 @@ import java.util.function.Supplier;
  * Reports the replies of a state machine, and the exceptions that its replica would only log. Like an embedded node, it
  * accepts a null reply, and a snapshot that closes its stream.
  */
-record ReportingMachine(StateMachine machine, PeerId peer, Outcomes outcomes) implements StateMachine {
+final class ReportingMachine extends ForwardingMachine {
+  private final PeerId peer;
+  private final Outcomes outcomes;
+
+  ReportingMachine(StateMachine machine, PeerId peer, Outcomes outcomes) {
+    super(machine);
+    this.peer = peer;
+    this.outcomes = outcomes;
+  }
+
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
     byte[] reply = null;
     try {
-      reply = reporting(() -> Objects.requireNonNullElse(machine.apply(index, timeMillis, command), new byte[0]));
+      reply = reporting(() -> Objects.requireNonNullElse(super.apply(index, timeMillis, command), new byte[0]));
       return reply;
     } finally {
       outcomes.onApplied(peer, index, Optional.ofNullable(reply));
@@ -30,33 +39,18 @@ record ReportingMachine(StateMachine machine, PeerId peer, Outcomes outcomes) im
 
   @Override
   public Optional<byte[]> query(byte[] query) {
-    return reporting(() -> Objects.requireNonNull(machine.query(query), "query() has returned null"));
+    return reporting(() -> Objects.requireNonNull(super.query(query), "query() has returned null"));
   }
 
   @Override
   public SnapshotContent snapshot() {
-    SnapshotContent content = Objects.requireNonNull(machine.snapshot(), "snapshot() has returned null");
+    SnapshotContent content = Objects.requireNonNull(super.snapshot(), "snapshot() has returned null");
     return out -> out.write(reporting(() -> bytesOf(content)));
   }
 
   @Override
-  public void restore(InputStream content) throws IOException {
-    machine.restore(content);
-  }
-
-  @Override
-  public long sizeBytes() {
-    return machine.sizeBytes();
-  }
-
-  @Override
-  public Optional<Alarm> alarm() {
-    return machine.alarm();
-  }
-
-  @Override
   public CommandCheck commandCheck() {
-    CommandCheck check = machine.commandCheck();
+    CommandCheck check = super.commandCheck();
     return command -> reporting(() -> check.refusalOf(command));
   }
 

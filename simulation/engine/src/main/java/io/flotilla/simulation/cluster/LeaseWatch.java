@@ -7,6 +7,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public final class LeaseWatch {
   }
 
   StateMachine around(StateMachine machine, String log) {
-    return new ObservedMachine(machine) {
+    return new ForwardingMachine(machine) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         byte[] result = super.apply(index, timeMillis, command);

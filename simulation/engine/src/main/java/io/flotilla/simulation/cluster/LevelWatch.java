@@ -9,6 +9,7 @@ import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.machine.CheckEntry;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.LevelProtocol;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
@@ -62,7 +63,7 @@ public final class LevelWatch {
       levels.putIfAbsent(key, firstLevel);
       raisedAt.put(key, 0L);
     }
-    return new ObservedMachine(machine) {
+    return new ForwardingMachine(machine) {
       private int level = firstLevel;
 
       @Override

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.cluster;
 
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.meter.Amount;
 import io.flotilla.raft.machine.meter.Meter;
@@ -24,7 +25,7 @@ public final class MeterLaw {
 
   /** {@code observed} passes its calls on to the machine that has the meters. */
   public static StateMachine around(World world, StateMachine observed, Supplier<Meters> meters) {
-    return !world.quotas().isOn() ? observed : new ObservedMachine(observed) {
+    return !world.quotas().isOn() ? observed : new ForwardingMachine(observed) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         byte[] reply = super.apply(index, timeMillis, command);

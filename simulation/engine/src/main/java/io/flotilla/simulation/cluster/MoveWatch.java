@@ -21,6 +21,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ public final class MoveWatch {
 
   /** Observes the machine of a group that stores keys. */
   StateMachine around(StateMachine store, String groupId, String log) {
-    return new ObservedMachine(store) {
+    return new ForwardingMachine(store) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         if (index <= latestIndexes.getOrDefault(log, 0L)) {

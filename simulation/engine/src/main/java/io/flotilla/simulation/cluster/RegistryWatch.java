@@ -7,6 +7,7 @@ import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ final class RegistryWatch {
 
   /** Observes the machine of {@code meta}. */
   StateMachine around(StateMachine meta) {
-    return new ObservedMachine(meta) {
+    return new ForwardingMachine(meta) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         byte[] reply = super.apply(index, timeMillis, command);

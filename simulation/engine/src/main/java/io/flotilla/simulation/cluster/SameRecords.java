@@ -6,6 +6,7 @@ import io.flotilla.kv.BackupState;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ public final class SameRecords {
     if (!(machine instanceof KvStateMachine store) || !world.recordLimits().areInUse()) {
       return machine;
     }
-    return new ObservedMachine(store) {
+    return new ForwardingMachine(store) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         byte[] result = super.apply(index, timeMillis, command);

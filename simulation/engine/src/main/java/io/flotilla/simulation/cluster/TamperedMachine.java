@@ -2,10 +2,11 @@ package io.flotilla.simulation.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 
 /** Stores another value in the place of {@link #VALUE}. Its replies to commands have the right one, so only a comparison can tell. */
-public final class TamperedMachine extends ObservedMachine {
+public final class TamperedMachine extends ForwardingMachine {
   public static final String VALUE = "original";
 
   /** It has the same length, so the bytes around it stay valid. */

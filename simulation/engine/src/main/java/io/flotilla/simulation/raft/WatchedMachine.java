@@ -3,11 +3,10 @@ package io.flotilla.simulation.raft;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
-import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
-import io.flotilla.raft.machine.StateParts;
 import io.flotilla.simulation.world.Slowdown;
 import io.flotilla.simulation.world.Slowdowns;
 import java.io.DataInputStream;
@@ -15,13 +14,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import java.util.Optional;
 
 /**
  * Wraps a state machine and computes a digest of everything that it applied and answered. The digest must be the same on every replica.
  * Snapshots contain the digest, so a replica that installed a snapshot is checked too.
  */
-public final class WatchedMachine implements StateMachine, SlowWork {
+public final class WatchedMachine extends ForwardingMachine implements SlowWork {
   /** A snapshot has so many bytes before the content of the real machine. */
   public static final int HEADER_BYTES = 3 * Long.BYTES;
 
@@ -32,7 +30,6 @@ public final class WatchedMachine implements StateMachine, SlowWork {
   /** {@link SameHashes} reads the whole state. It is also checked at both ends of each snapshot. */
   private static final int HASH_STRIDE = 16;
 
-  private final StateMachine machine;
   private final PeerId peer;
   private final GroupWatch watch;
   private final RaftGroupSettings settings;
@@ -43,7 +40,7 @@ public final class WatchedMachine implements StateMachine, SlowWork {
 
   public WatchedMachine(StateMachine machine, PeerId peer, GroupWatch watch, RaftGroupSettings settings,
       Slowdowns slowdowns) {
-    this.machine = machine;
+    super(machine);
     this.peer = peer;
     this.watch = watch;
     this.settings = settings;
@@ -76,7 +73,7 @@ public final class WatchedMachine implements StateMachine, SlowWork {
   /** The replica survives an exception, but it is a bug, so the run must fail. */
   private byte[] applied(long commandIndex, long timeMillis, byte[] command) {
     try {
-      return machine.apply(commandIndex, timeMillis, command);
+      return super.apply(commandIndex, timeMillis, command);
     } catch (PlannedFailure planned) {
       throw planned;
     } catch (RuntimeException bug) {
@@ -87,11 +84,6 @@ public final class WatchedMachine implements StateMachine, SlowWork {
 
   private static long mix(long value, long more) {
     return (Long.rotateLeft(value, 23) ^ more) * MULTIPLIER;
-  }
-
-  @Override
-  public Optional<byte[]> query(byte[] query) {
-    return machine.query(query);
   }
 
   /** Only a blocking call can take virtual time. */
@@ -108,7 +100,7 @@ public final class WatchedMachine implements StateMachine, SlowWork {
   @Override
   public SnapshotContent snapshot() {
     watch.hashes().compare(peer, this);
-    SnapshotContent content = machine.snapshot();
+    SnapshotContent content = super.snapshot();
     long ofIndex = index;
     long ofPosition = position;
     long ofDigest = digest;
@@ -128,33 +120,8 @@ public final class WatchedMachine implements StateMachine, SlowWork {
     index = header.readLong();
     position = header.readLong();
     digest = header.readLong();
-    machine.restore(content);
+    super.restore(content);
     watch.onMachine(peer, index, position, digest);
     watch.hashes().compare(peer, this);
-  }
-
-  @Override
-  public void offerForCheck(StateParts parts) {
-    machine.offerForCheck(parts);
-  }
-
-  @Override
-  public long sizeBytes() {
-    return machine.sizeBytes();
-  }
-
-  @Override
-  public Optional<Spilling> spilling() {
-    return machine.spilling();
-  }
-
-  @Override
-  public Optional<Alarm> alarm() {
-    return machine.alarm();
-  }
-
-  @Override
-  public CommandCheck commandCheck() {
-    return machine.commandCheck();
   }
 }

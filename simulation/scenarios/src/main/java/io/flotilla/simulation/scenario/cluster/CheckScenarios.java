@@ -17,10 +17,10 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.StateParts;
 import io.flotilla.simulation.cluster.ClusterSimulation;
-import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.scenario.DutyCrash;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Node;
@@ -74,7 +74,7 @@ public final class CheckScenarios {
 
   private MachineService startMachine(NodeContext node) {
     String id = node.self().id();
-    Supplier<StateMachine> machines = () -> new ObservedMachine(new TallyMachine(world)) {
+    Supplier<StateMachine> machines = () -> new ForwardingMachine(new TallyMachine(world)) {
       @Override
       public void offerForCheck(StateParts parts) {
         offers.getOrDefault(id, valueOf(0)).accept(parts);

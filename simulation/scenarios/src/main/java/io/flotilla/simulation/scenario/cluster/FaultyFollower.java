@@ -5,8 +5,8 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.codec.Level;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.simulation.cluster.ClusterSimulation;
-import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
@@ -57,7 +57,7 @@ final class FaultyFollower {
     require(result instanceof Result.Replied, TallyMachine.LAW, "the group has applied the command, but its client gets %s", result);
   }
 
-  private final class MaybeFaulty extends ObservedMachine {
+  private final class MaybeFaulty extends ForwardingMachine {
     private final String node;
 
     MaybeFaulty(String node) {

@@ -13,9 +13,9 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.etcd.store.Usage;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
-import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * A replica's store. The first replica that applies a command shows it to the model. Now and then, each compares all it
  * has.
  */
-final class ObservedStore extends ObservedMachine {
+final class ObservedStore extends ForwardingMachine {
   static final String EQUAL_STORES = "Equal stores";
   private static final int COMPARED_EVERY = 4;
 

@@ -8,7 +8,7 @@ import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.node.NamespaceClient;
-import io.flotilla.simulation.cluster.ObservedMachine;
+import io.flotilla.raft.machine.ForwardingMachine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +80,7 @@ final class LateCommands {
   /** Only the sessions know the format around a command, so empty ones unwrap it. */
   private static NamespaceCommand commandOf(GroupRequest request) {
     List<NamespaceCommand> seen = new ArrayList<>();
-    new SessionMachine(NamespaceClient.KIND, new ObservedMachine(new NamespaceMachine()) {
+    new SessionMachine(NamespaceClient.KIND, new ForwardingMachine(new NamespaceMachine()) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         seen.add(Proposal.CODEC.decodeTrusted(command).command());

@@ -10,10 +10,10 @@ import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.node.NamespaceClient;
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.cluster.MachineSnapshots;
 import io.flotilla.simulation.cluster.MeterLaw;
-import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.world.World;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class LatestNamespace {
 
   StateMachine newReplica() {
     NamespaceMachine replica = new NamespaceMachine();
-    return new SessionMachine(NamespaceClient.KIND, new ObservedMachine(MeterLaw.around(world, replica, replica::meters)) {
+    return new SessionMachine(NamespaceClient.KIND, new ForwardingMachine(MeterLaw.around(world, replica, replica::meters)) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         try {

@@ -2,9 +2,9 @@ package io.flotilla.simulation.scenario.zookeeper;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.raft.machine.ForwardingMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.cluster.MachineSnapshots;
-import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.tree.TreeCommand;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * A replica's tree. It shows each new command to the laws. From time to time, it compares its whole state with a tree that was
  * restored from the snapshot of the first replica at that index.
  */
-final class ObservedTree extends ObservedMachine {
+final class ObservedTree extends ForwardingMachine {
   static final String EQUAL_STATES = "Equal trees";
   private static final int COMPARED_EVERY = 8;
 

@@ -1,19 +1,15 @@
-package io.flotilla.simulation.cluster;
+package io.flotilla.raft.machine;
 
 import io.flotilla.persistence.SnapshotContent;
-import io.flotilla.raft.machine.CommandCheck;
-import io.flotilla.raft.machine.Spilling;
-import io.flotilla.raft.machine.StateMachine;
-import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** A state machine that lets laws see its commands and queries. A subclass overrides the methods that it observes. */
-public abstract class ObservedMachine implements StateMachine {
+/** Passes each call on to another state machine. A subclass overrides the methods that it observes. */
+public abstract class ForwardingMachine implements StateMachine {
   private final StateMachine machine;
 
-  protected ObservedMachine(StateMachine machine) {
+  protected ForwardingMachine(StateMachine machine) {
     this.machine = machine;
   }
 
@@ -60,6 +56,11 @@ public abstract class ObservedMachine implements StateMachine {
   @Override
   public void useLevel(int level) {
     machine.useLevel(level);
+  }
+
+  @Override
+  public void useMachineVersion(int version) {
+    machine.useMachineVersion(version);
   }
 
   @Override
