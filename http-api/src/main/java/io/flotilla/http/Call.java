@@ -44,7 +44,7 @@ public record Call(Route route, Target target, Request request, Caller caller) {
 
   /** A parameter of the path, decoded. It is valid UTF-8. */
   public byte[] bytes(String parameter) {
-    return PercentEncoding.decodeSegment(parameter, route.template().valueIn(target.segments(), parameter));
+    return QueryParameters.decodeSegment(parameter, route.template().valueIn(target.segments(), parameter));
   }
 
   public String text(String parameter) {

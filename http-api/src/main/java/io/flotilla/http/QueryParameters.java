@@ -3,6 +3,7 @@ package io.flotilla.http;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Consistency;
+import io.flotilla.text.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -34,16 +35,30 @@ public final class QueryParameters {
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String pair : query.split("&", -1)) {
       int equals = pair.indexOf('=');
-      String name = text(PercentEncoding.decodeQuery("query", equals < 0 ? pair : pair.substring(0, equals)));
+      String name = text(decode("query", equals < 0 ? pair : pair.substring(0, equals)));
       if (!allowed.contains(name)) {
         throw Problem.badRequest("query: unknown parameter '%s', %s".formatted(name, among(allowed))).refused();
       }
-      byte[] value = PercentEncoding.decodeQuery("query parameter " + name, equals < 0 ? "" : pair.substring(equals + 1));
+      byte[] value = decode("query parameter " + name, equals < 0 ? "" : pair.substring(equals + 1));
       if (values.put(name, value) != null) {
         throw Problem.badRequest("query: parameter '%s' is given more than once".formatted(name)).refused();
       }
     }
     return new QueryParameters(values);
+  }
+
+  /** Decodes a part of a query. A {@code +} is a space there, because form encoders write spaces as {@code +}. */
+  static byte[] decode(String what, String encoded) {
+    return decodeSegment(what, encoded.replace('+', ' '));
+  }
+
+  /** Decodes a segment of a path. {@code what} names it in the error message. */
+  static byte[] decodeSegment(String what, String encoded) {
+    try {
+      return PercentEncoding.decode(encoded);
+    } catch (IllegalArgumentException malformed) {
+      throw Problem.badRequest(what + ": " + malformed.getMessage()).refused();
+    }
   }
 
   private static String among(List<String> allowed) {

@@ -46,7 +46,7 @@ final class TargetKeys {
       int at = query.indexOf(name);
       String raw = at < 0 ? "" : query.substring(at + name.length(), query.indexOf('&', at + 1));
       if (!raw.isEmpty()) {
-        return isPlain(raw) ? raw : new String(PercentEncoding.decodeQuery(name, raw), StandardCharsets.UTF_8);
+        return isPlain(raw) ? raw : new String(QueryParameters.decode(name, raw), StandardCharsets.UTF_8);
       }
     }
     return "";

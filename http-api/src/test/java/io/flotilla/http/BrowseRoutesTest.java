@@ -3,6 +3,7 @@ package io.flotilla.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.text.PercentEncoding;
 import io.flotilla.zookeeper.tree.Attachment;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Opcode;

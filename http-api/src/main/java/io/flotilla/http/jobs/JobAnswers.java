@@ -3,11 +3,11 @@ package io.flotilla.http.jobs;
 import static io.flotilla.http.Answers.json;
 import static io.flotilla.http.Answers.problem;
 
-import io.flotilla.http.PercentEncoding;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.http.Response;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
+import io.flotilla.text.PercentEncoding;
 import java.util.List;
 
 /** Maps the replies about jobs to status codes and JSON. */

@@ -5,8 +5,8 @@ import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Target;
-import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class Elements {
 
   /** The URL of an object, in the style of the request. */
   static String urlOf(String origin, S3Target request, ObjectName name) {
-    return origin + (request.isVirtualHosted() ? "" : "/" + name.bucket()) + "/" + UriCoding.encodePath(name.key());
+    return origin + (request.isVirtualHosted() ? "" : "/" + name.bucket()) + "/" + PercentEncoding.encodePath(name.key());
   }
 
   static XmlWriter addVersion(XmlWriter xml, long modifiedMillis, String etag) {

@@ -21,9 +21,9 @@ import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
-import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.text.PercentEncoding;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
@@ -183,6 +183,6 @@ record FormCall(ObjectStore store) {
   private static String withResult(URI page, ObjectName name, String etag) {
     String[] sides = page.toASCIIString().split("#", 2);
     return "%s%sbucket=%s&key=%s&etag=%s%s".formatted(sides[0], page.getRawQuery() == null ? "?" : "&", name.bucket(),
-        UriCoding.encode(name.key()), UriCoding.encode(etag), sides.length == 1 ? "" : "#" + sides[1]);
+        PercentEncoding.encode(name.key()), PercentEncoding.encode(etag), sides.length == 1 ? "" : "#" + sides[1]);
   }
 }

@@ -8,8 +8,8 @@ import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.text.PercentEncoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
@@ -117,7 +117,7 @@ record ListCalls(ObjectStore store, OpaqueIds ids) {
     }
 
     String encode(String key) {
-      return encodesKeys ? UriCoding.encodePath(key) : key;
+      return encodesKeys ? PercentEncoding.encodePath(key) : key;
     }
 
     XmlWriter begin(String root, Optional<String> next) {

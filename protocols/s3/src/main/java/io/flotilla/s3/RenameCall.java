@@ -9,7 +9,7 @@ import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.s3.wire.S3Target;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ record RenameCall(ObjectStore store) {
 
   /** SDKs send the user's text as it is, with or without the bucket. Its meaning never depends on which objects exist. */
   static String keyOf(String source, String bucket) {
-    String key = withoutPrefix(bucket + "/", UriCoding.decode(withoutPrefix("/", source)));
+    String key = withoutPrefix(bucket + "/", S3Target.decode(withoutPrefix("/", source)));
     if (key.isEmpty() || source.contains("?")) {
       throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, source, "/" + bucket + "/key, percent-encoded");
     }
@@ -61,7 +61,7 @@ record RenameCall(ObjectStore store) {
   /** In the bucket logs, a client may mean the key {@code logs/a}. Moving {@code a} instead could overwrite the target with it. */
   private void refuseIfAmbiguous(String header, ObjectName source) {
     String literal = source.bucket() + "/" + source.key();
-    if (UriCoding.decode(header).equals(literal) && exists(source.bucket(), literal)) {
+    if (S3Target.decode(header).equals(literal) && exists(source.bucket(), literal)) {
       throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, header, "/%s/key, because it is also a key by itself".formatted(source.bucket()));
     }
     // The user encodes this header, and many encoders write a space as a plus.

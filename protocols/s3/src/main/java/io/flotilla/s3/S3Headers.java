@@ -7,7 +7,7 @@ import io.flotilla.files.namespace.Condition;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.text.PercentEncoding;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.Base64;
@@ -50,7 +50,7 @@ final class S3Headers {
     });
     query.forEach((name, value) -> {
       if (isAmz(name)) {
-        amz.putIfAbsent(UriCoding.encode(name).toLowerCase(Locale.ROOT), valueOf(name, value));
+        amz.putIfAbsent(PercentEncoding.encode(name).toLowerCase(Locale.ROOT), valueOf(name, value));
       }
     });
   }

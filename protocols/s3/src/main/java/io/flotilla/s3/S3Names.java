@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.text.PercentEncoding;
 import java.util.regex.Pattern;
 
 /** The rules for the names of buckets, keys and versions. */
@@ -40,7 +40,7 @@ final class S3Names {
       throw S3Error.KEY_TOO_LONG_ERROR.forValue("bytes of the key", bytes, "at most " + ObjectName.MAX_KEY_BYTES);
     }
     if (key.isEmpty() || key.indexOf('\0') >= 0) {
-      throw S3Error.INVALID_URI.because("A key must not be empty or contain the byte 0").with("URI", UriCoding.encodePath(key));
+      throw S3Error.INVALID_URI.because("A key must not be empty or contain the byte 0").with("URI", PercentEncoding.encodePath(key));
     }
     return new ObjectName(bucket(bucket), key);
   }

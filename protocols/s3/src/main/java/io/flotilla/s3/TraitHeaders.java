@@ -13,7 +13,7 @@ import io.flotilla.s3.documents.LockDocuments;
 import io.flotilla.s3.documents.TagDocument;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,6 +86,6 @@ final class TraitHeaders {
 
   private static void addExpiry(S3Reply reply, Lifecycle.Expiry expiry) {
     reply.add("x-amz-expiration", "expiry-date=\"%s\", rule-id=\"%s\""
-        .formatted(S3Dates.forHeader(Instant.ofEpochMilli(expiry.dateMillis())), UriCoding.encode(expiry.ruleId())));
+        .formatted(S3Dates.forHeader(Instant.ofEpochMilli(expiry.dateMillis())), PercentEncoding.encode(expiry.ruleId())));
   }
 }

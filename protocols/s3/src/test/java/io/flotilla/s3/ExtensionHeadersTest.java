@@ -2,7 +2,7 @@ package io.flotilla.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.s3.wire.S3Target;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class ExtensionHeadersTest {
   void theSourceOfARename() {
     assertThat(Damage.countRefusals("/logs/in/%C3%A4%20+", ROUNDS, text -> {
       String key = RenameCall.keyOf(text, "logs");
-      assertThat(UriCoding.decode(text)).isIn(key, "/" + key, "logs/" + key, "/logs/" + key);
+      assertThat(S3Target.decode(text)).isIn(key, "/" + key, "logs/" + key, "/logs/" + key);
     })).isStrictlyBetween(0, ROUNDS);
   }
 }

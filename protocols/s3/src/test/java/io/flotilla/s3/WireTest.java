@@ -9,9 +9,9 @@ import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Target;
-import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.text.PercentEncoding;
 import java.net.URLDecoder;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -42,8 +42,8 @@ class WireTest {
   void theKeyOfADamagedTargetSurvivesEncoding() {
     assertThat(Damage.countRefusals("/bucket/a%20b/%C3%A4+%F0%9F%9A%A2?prefix=a%2Fb&uploads", 10_000, damaged -> {
       String key = S3Target.parse(damaged).key();
-      assertThat(URLDecoder.decode(UriCoding.encode(key), UTF_8)).isEqualTo(key);
-      assertThat(UriCoding.decode(UriCoding.encodePath(key))).isEqualTo(key);
+      assertThat(URLDecoder.decode(PercentEncoding.encode(key), UTF_8)).isEqualTo(key);
+      assertThat(S3Target.decode(PercentEncoding.encodePath(key))).isEqualTo(key);
     })).isBetween(1000, 9000);
   }
 

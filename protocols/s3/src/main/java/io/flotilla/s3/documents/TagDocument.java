@@ -1,9 +1,10 @@
 package io.flotilla.s3.documents;
 
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.s3.wire.S3Target;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
+import io.flotilla.text.PercentEncoding;
 import io.flotilla.traffic.Refusal.Kind;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,7 +38,7 @@ public final class TagDocument {
     for (String pair : header.replace('+', ' ').split("&", -1)) {
       String[] sides = pair.split("=", 2);
       if (!pair.isEmpty()) {
-        add(tags, UriCoding.decode(sides[0]), sides.length == 1 ? "" : UriCoding.decode(sides[1]), MAX_OF_OBJECT);
+        add(tags, S3Target.decode(sides[0]), sides.length == 1 ? "" : S3Target.decode(sides[1]), MAX_OF_OBJECT);
       }
     }
     return tags;
@@ -45,7 +46,7 @@ public final class TagDocument {
 
   /** The reverse of {@link #ofHeader}. */
   public static String toHeader(SortedMap<String, String> tags) {
-    return tags.entrySet().stream().map(tag -> UriCoding.encode(tag.getKey()) + "=" + UriCoding.encode(tag.getValue()))
+    return tags.entrySet().stream().map(tag -> PercentEncoding.encode(tag.getKey()) + "=" + PercentEncoding.encode(tag.getValue()))
         .collect(Collectors.joining("&"));
   }
 

@@ -1,7 +1,7 @@
 package io.flotilla.s3.signature;
 
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.text.PercentEncoding;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -30,7 +30,7 @@ final class CanonicalRequest {
 
   private static String sorted(Map<String, String> query) {
     Map<String, String> encoded = new TreeMap<>();
-    query.forEach((name, value) -> encoded.put(UriCoding.encode(name), UriCoding.encode(value)));
+    query.forEach((name, value) -> encoded.put(PercentEncoding.encode(name), PercentEncoding.encode(value)));
     encoded.remove(Authorization.SIGNATURE_PARAMETER);
     StringJoiner text = new StringJoiner("&");
     encoded.forEach((name, value) -> text.add(name + "=" + value));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
-import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.text.PercentEncoding;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -27,7 +27,7 @@ public final class Signatures {
       return chain;
     }
     // A browser or a proxy may have changed which characters are encoded. The path still means the same key.
-    String path = UriCoding.encodePath(UriCoding.decode(target.rawPath()));
+    String path = PercentEncoding.encodePath(S3Target.decode(target.rawPath()));
     String canonical = CanonicalRequest.of(method, path, target.query(), headers, authorization);
     if (chain.signsRequest(canonical)) {
       return chain;

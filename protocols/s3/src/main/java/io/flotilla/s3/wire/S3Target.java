@@ -1,6 +1,8 @@
 package io.flotilla.s3.wire;
 
+import io.flotilla.text.PercentEncoding;
 import io.flotilla.traffic.Refusal.Kind;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +22,7 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
   public static S3Target parse(String target) {
     int mark = target.indexOf('?');
     String rawPath = mark < 0 ? target : target.substring(0, mark);
-    String path = UriCoding.decode(rawPath);
+    String path = decode(rawPath);
     if (!rawPath.startsWith("/") || path.startsWith("//")) {
       throw S3Error.INVALID_URI.forValue("path", rawPath, "/, /bucket or /bucket/key").with("URI", rawPath);
     }
@@ -41,7 +43,7 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
 
   /** Whether the bucket is in the host name. */
   public boolean isVirtualHosted() {
-    return UriCoding.decode(rawPath).equals("/" + key) && !bucket.isEmpty();
+    return decode(rawPath).equals("/" + key) && !bucket.isEmpty();
   }
 
   /** Here a plus is a space, because form encoders write it so. */
@@ -53,8 +55,8 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
     Map<String, String> query = new HashMap<>();
     for (String pair : pairs) {
       String[] sides = pair.split("=", 2);
-      String name = UriCoding.decode(sides[0]);
-      if (!pair.isEmpty() && query.put(name, sides.length == 1 ? "" : UriCoding.decode(sides[1])) != null) {
+      String name = decode(sides[0]);
+      if (!pair.isEmpty() && query.put(name, sides.length == 1 ? "" : decode(sides[1])) != null) {
         throw S3Error.INVALID_ARGUMENT.forValue(name, query.get(name), "given only once");
       }
     }
@@ -63,5 +65,14 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
 
   public Optional<String> parameter(String name) {
     return Optional.ofNullable(query.get(name));
+  }
+
+  /** Decodes a percent-encoded part of a request. A plus stays a plus. */
+  public static String decode(String encoded) {
+    try {
+      return new String(PercentEncoding.decode(encoded), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException malformed) {
+      throw S3Error.INVALID_URI.because(encoded + ": " + malformed.getMessage()).with("URI", encoded);
+    }
   }
 }

@@ -1,15 +1,15 @@
-package io.flotilla.s3.wire;
+package io.flotilla.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.flotilla.text.Utf8;
+import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Percent-encoding as signatures define it: every byte is encoded except letters, digits and {@code -._~}. */
-public final class UriCoding {
+/** Percent-encoded UTF-8 (RFC 3986 §2). As S3's signatures require, every byte is encoded except letters, digits and {@code -._~}. */
+public final class PercentEncoding {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-  private UriCoding() {}
+  private PercentEncoding() {}
 
   public static String encode(String text) {
     return encodePath(text).replace("/", "%2F");
@@ -31,11 +31,12 @@ public final class UriCoding {
     return encoded.toString();
   }
 
-  /** Each character of {@code encoded} stands for one byte. A plus stays a plus. */
-  public static String decode(String encoded) {
-    if (isPlain(encoded)) {
-      return encoded;
-    }
+  /**
+   * Each character of {@code encoded} stands for one byte. A plus stays a plus.
+   *
+   * @throws IllegalArgumentException an escape is malformed, or the bytes are not UTF-8
+   */
+  public static byte[] decode(String encoded) {
     byte[] bytes = new byte[encoded.length()];
     int length = 0;
     for (int at = 0; at < encoded.length(); length++) {
@@ -44,14 +45,15 @@ public final class UriCoding {
       at += isEscape ? 3 : 1;
     }
     if (Utf8.firstMalformed(bytes, 0, length) < length) {
-      throw S3Error.INVALID_URI.because(encoded + ": the bytes must be UTF-8").with("URI", encoded);
+      throw new IllegalArgumentException("the percent-encoded bytes are not UTF-8");
     }
-    return new String(bytes, 0, length, UTF_8);
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
   private static int escapeAt(String text, int at) {
     if (at + 2 >= text.length() || !HexFormat.isHexDigit(text.charAt(at + 1)) || !HexFormat.isHexDigit(text.charAt(at + 2))) {
-      throw S3Error.INVALID_URI.because(text + ": each % must be followed by two hexadecimal digits").with("URI", text);
+      throw new IllegalArgumentException("'%s' is not a percent-encoded byte: must be %% and two hexadecimal digits"
+          .formatted(text.substring(at, Math.min(text.length(), at + 3))));
     }
     return HexFormat.fromHexDigits(text, at + 1, at + 3);
   }
