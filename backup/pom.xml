@@ -22,6 +22,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-etcd</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <!-- Nodes encrypt nothing, so only the command line gets these. -->
     <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-framework</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-x25519</artifactId><optional>true</optional></dependency>

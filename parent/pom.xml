@@ -35,6 +35,7 @@
     <uplot.version>1.6.30</uplot.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <jagged.version>1.0.0</jagged.version>
     <xz.version>1.13</xz.version>
     <zstd.version>1.6.0-3</zstd.version>
@@ -158,6 +159,7 @@
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>${commons-csv.version}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-framework</artifactId><version>${jagged.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-x25519</artifactId><version>${jagged.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
@@ -194,7 +196,6 @@
           <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion>
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
-          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard-metrics.version}</version>
@@ -225,7 +226,6 @@
       <dependency>
         <groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version>
         <exclusions>
-          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
           <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
         </exclusions>
       </dependency>

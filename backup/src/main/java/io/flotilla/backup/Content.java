@@ -7,10 +7,15 @@ import io.flotilla.text.FileKind;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.input.ProxyInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 
 /**
  * The text of a file with keys, as UTF-8 without a byte order mark. The file may be gzipped, and may be in UTF-16 or UTF-32.
@@ -83,13 +88,25 @@ public final class Content extends FilterInputStream {
     return switch (FileKind.of(file.head())) {
       case FileKind.Text(var charset, var markBytes) -> {
         file.skipNBytes(markBytes);
-        yield ofText(new Peeked(charset.equals(UTF_8) ? file : new Transcoded(file, charset)),
+        yield ofText(new Peeked(charset.equals(UTF_8) ? file : asUtf8(file, charset)),
             markBytes > 0 ? Optional.of(charset) : Optional.empty());
       }
       case FileKind.Compressed packed ->
           throw new BadFileException("the file is %s; unpack it first".formatted(packed.description()));
       case FileKind.Unreadable(var what, var remedy) ->
           throw new BadFileException("the file is %s; %s".formatted(what, remedy));
+    };
+  }
+
+  /** The encoder is strict too, because the decoder of UTF-32 lets a lone surrogate pass. */
+  private static InputStream asUtf8(InputStream in, Charset charset) throws IOException {
+    Reader text = new InputStreamReader(in, charset.newDecoder());
+    return new ProxyInputStream(ReaderInputStream.builder().setReader(text).setCharsetEncoder(UTF_8.newEncoder()).get()) {
+      @Override
+      protected void handleIOException(IOException failure) throws IOException {
+        throw failure instanceof CharacterCodingException
+            ? new BadFileException("the text in %s is truncated or damaged, here or soon after".formatted(charset)) : failure;
+      }
     };
   }
 

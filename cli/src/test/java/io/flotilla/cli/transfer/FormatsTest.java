@@ -19,10 +19,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +80,21 @@ class FormatsTest {
     String lines = "\uFEFF" + "{\"key\":\"%s\",\"value\":\"\"} \n".formatted(key).repeat(100);
 
     assertThat(keysOf(lines.getBytes(UTF_16LE), Origin.FLOTILLA)).hasSize(100).containsOnly(key + "=");
+  }
+
+  /** The damage is a lone surrogate, a number beyond Unicode, or half a character at the end. */
+  @ParameterizedTest
+  @CsvSource({"UTF-16BE, d800, 9", "UTF-16BE, dc00, 9", "UTF-16BE, d800, 0", "UTF-16BE, 00, 0",
+      "UTF-32BE, 0000d800, 9", "UTF-32BE, 00110000, 9", "UTF-32BE, 0000, 0"})
+  void damagedUtf16AndUtf32AreRefusedNearTheirLine(Charset charset, String damage, int linesAfter) {
+    String line = "{\"key\":\"a\",\"value\":\"\"}" + " ".repeat(1_000) + "\n";
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    file.writeBytes(("\uFEFF" + line.repeat(990)).getBytes(charset));
+    file.writeBytes(HexFormat.of().parseHex(damage));
+    file.writeBytes(line.repeat(linesAfter).getBytes(charset));
+
+    assertThatThrownBy(() -> keysOf(file.toByteArray(), Origin.FLOTILLA))
+        .hasMessageMatching("line 9\\d\\d: the text in " + charset + " is truncated or damaged, here or soon after");
   }
 
   @ParameterizedTest
