@@ -54,7 +54,6 @@
     <module>cli</module>
     <module>cli/simulator</module>
     <module>dist/bom</module>
-    <module>dist/former-http-api</module>
     <module>dist</module>
   </modules>
 

@@ -30,7 +30,6 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-rest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-testkit</artifactId><version>${project.version}</version></dependency>

@@ -1,14 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <!-- A user's project, written for Flotilla 1.0.0. ReleasedBomTest builds it with today's version, so it must stay as it is. -->
+  <!-- A user's project, written for the last release. ReleasedBomTest builds it with today's version. -->
   <groupId>com.example</groupId>
   <artifactId>project</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
 
   <properties>
-    <flotilla.version>1.0.0</flotilla.version>
+    <flotilla.version>1.5.0</flotilla.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <argLine>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>

@@ -5,6 +5,6 @@
   <artifactId>node</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
   </dependencies>
 </project>

@@ -88,8 +88,7 @@ class ArchitectureTest {
           "zookeeper", "etcd", "file-store", "node", "testkit");
 
   @ArchTest
-  static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
-      .ignoreDependency("io.flotilla.simulation.law.LawBroken", "io.flotilla.simulation.LawBroken"); // its former name
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles();
 
   /**
    * A service that stores data must be in backups. Name a new state machine here once it has its {@code BackupPart}.
@@ -105,7 +104,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule NODE_HEALTH_ONLY_JUDGES_HEALTH = methods().that().areDeclaredIn(NodeHealth.class).and().areNotPrivate()
       .should().notBeStatic().andShould().haveRawReturnType(resideInAnyPackage("java..").or(equivalentTo(void.class)))
-      .because("a facility of the node is a method of NodeContext, with @InternalApi if it is not promised");
+      .because("a facility of the node is a method of NodeContext");
 
   @ArchTest
   static final ArchRule NODE_HEALTH_CHANGES_NO_REPLICA = noClasses().that().belongToAnyOf(NodeHealth.class)

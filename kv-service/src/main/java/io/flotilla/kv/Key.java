@@ -27,17 +27,6 @@ public record Key(byte[] utf8) implements Comparable<Key> {
     return new Key(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Creates a key from its bytes.
-   *
-   * @deprecated use the constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static Key ofUtf8(byte[] utf8) {
-    return new Key(utf8);
-  }
-
   /** The lowest key that is not below these bytes. A range may start at empty text, which is no key. */
   public static Key atLeast(byte[] start) {
     return new Key(start.length == 0 ? new byte[1] : start);

@@ -13,13 +13,6 @@ public final class KvLimits {
   public static final int DEFAULT_DELETED_KEYS = 1_000;
   /** Checks and operations of a batch together. */
   public static final int MAX_BATCH_STEPS = 1_000;
-  /**
-   * The former name of this limit.
-   *
-   * @deprecated use {@link #MAX_BATCH_STEPS}
-   */
-  @Deprecated
-  public static final int MAX_BATCH_WRITES = MAX_BATCH_STEPS;
   public static final int MAX_BATCH_GROUPS = 64;
   public static final int MAX_CHECKED_RECORDS = 10_000;
   public static final Duration MIN_TTL = Duration.ofSeconds(1);

@@ -26,17 +26,6 @@ public sealed interface KvReply extends KvAnswer {
       replies = List.copyOf(replies);
     }
 
-    /**
-     * The reply to a batch whose checks have held.
-     *
-     * @deprecated use the constructor with {@code checksHeld}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public BatchApplied(List<KvReply> replies) {
-      this(true, replies);
-    }
-
     /** The size of the values that were read, and of the ids of new leases, which can be as long as a key. */
     public long readBytes() {
       long bytes = 0;
@@ -67,17 +56,6 @@ public sealed interface KvReply extends KvAnswer {
   record Scanned(List<Item> items, Optional<String> cursor, long revision) implements KvReply {
     public Scanned {
       items = List.copyOf(items);
-    }
-
-    /**
-     * A page with the revision 0.
-     *
-     * @deprecated use the constructor with {@code revision}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Scanned(List<Item> items, Optional<String> cursor) {
-      this(items, cursor, 0);
     }
   }
 

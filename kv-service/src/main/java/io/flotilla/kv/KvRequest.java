@@ -211,16 +211,6 @@ public sealed interface KvRequest {
       return new Batch(checks, operations, Optional.of(List.of(ifOneFails)));
     }
 
-    /**
-     * The operations that write, without those of {@code otherwise}.
-     *
-     * @deprecated use {@link #operations}
-     */
-    @Deprecated
-    public List<KeyWrite> writes() {
-      return operations.stream().filter(KeyWrite.class::isInstance).map(KeyWrite.class::cast).toList();
-    }
-
     public List<Operation> bothBranches() {
       return otherwise.isEmpty() ? operations : Stream.concat(operations.stream(), otherwise.get().stream()).toList();
     }

@@ -2,8 +2,8 @@ package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.cluster.duty.Duties;
-import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.coordination.CoordinationClient;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -27,10 +27,9 @@ class JavaApiTest {
   @Test
   void everySignatureIsListedAndUnchanged() throws IOException {
     Ledger ledger = new Ledger(Levels.FOLDER.resolve("api.txt"));
-    Stream<String> offered = Stream.concat(OfferedClasses.withMembers().stream(), listed("type", ledger));
-    List<Offer> today = new ArrayList<>(signaturesOf(offered));
-    Stream.concat(OfferedClasses.byName().stream(), listed("name", ledger)).sorted()
-        .forEach(name -> publicClass(name).map(Signatures::nameOf).ifPresent(today::add));
+    List<String> named = OfferedClasses.byName();
+    List<Offer> today = new ArrayList<>(signaturesOf(OfferedClasses.withMembers(), named));
+    named.stream().sorted().forEach(name -> publicClass(name).map(Signatures::nameOf).ifPresent(today::add));
 
     for (String subject : undocumentedTypes(today, ledger, manual())) {
       ledger.forbidden(subject, "This type would become API, but no guide names it. Describe it there, or keep it out of "
@@ -47,11 +46,11 @@ class JavaApiTest {
   }
 
   @Test
-  void anInternalMethodPromisesNeitherItselfNorItsTypes() {
-    Signatures node = new Signatures(NodeContext.class);
+  void aMethodWithAnInternalTypePromisesNeitherItselfNorItsOtherTypes() {
+    Signatures clients = new Signatures(KvClients.class);
 
-    assertThat(node.offers()).map(Offer::subject).anyMatch(line -> line.endsWith(" self()")).noneMatch(line -> line.endsWith(" duties()"));
-    assertThat(node.mentioned()).doesNotContain(Duties.class.getName());
+    assertThat(clients.offers()).map(Offer::subject).anyMatch(line -> line.contains(" connect(")).noneMatch(line -> line.contains(" ofNode("));
+    assertThat(clients.mentioned()).containsOnly(KvClients.class.getName(), CoordinationClient.class.getName());
   }
 
   private static List<String> undocumentedTypes(List<Offer> today, Ledger ledger, String manual) {
@@ -72,26 +71,18 @@ class JavaApiTest {
     return text.toString();
   }
 
-  /** A listed class stays API, even if no guide or example uses it any longer. */
-  private static Stream<String> listed(String kind, Ledger ledger) {
-    return ledger.lines().stream().map(Ledger.Line::subject).filter(subject -> subject.startsWith(kind + " "))
-        .map(Signatures::classIn);
-  }
-
-  /** Includes all classes that the signatures lead to. */
-  private static List<Offer> signaturesOf(Stream<String> classNames) {
+  /** Includes all classes that the signatures lead to, except those that keep only their names. */
+  private static List<Offer> signaturesOf(List<String> classNames, List<String> named) {
     SortedMap<String, List<Offer>> byClass = new TreeMap<>();
-    Deque<String> pending = new ArrayDeque<>(classNames.toList());
+    Deque<String> pending = new ArrayDeque<>(classNames);
     while (!pending.isEmpty()) {
-      publicClass(pending.pop()).filter(type -> !byClass.containsKey(type.getName())).ifPresent(type -> {
-        if (OfferedClasses.isInternal(type)) {
-          byClass.put(type.getName(), List.of(Signatures.nameOf(type)));
-        } else {
-          Signatures signatures = new Signatures(type);
-          byClass.put(type.getName(), signatures.offers());
+      String name = pending.pop();
+      if (!byClass.containsKey(name) && !named.contains(name)) {
+        publicClass(name).map(Signatures::new).ifPresent(signatures -> {
+          byClass.put(name, signatures.offers());
           pending.addAll(signatures.mentioned());
-        }
-      });
+        });
+      }
     }
     return byClass.values().stream().flatMap(List::stream).toList();
   }
@@ -112,8 +103,8 @@ class JavaApiTest {
           + "too, because programs match them with patterns. For another form, add a new type.";
       case "extensible" -> "Programs implement or extend this type, so it must not become final or sealed.";
       case "extends", "case" -> "Programs use this in assignments and switches, so keep it.";
-      default -> "Programs use this member, so keep its exact signature. Add the new form beside it. The old one may "
-          + "forward to the new one, and be marked @Deprecated.";
+      default -> "Programs use this member, so keep its exact signature. If users gain by the change, delete this line, "
+          + "and put the step into the changelog.";
     };
   }
 

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 final class Levels {
   /** The level that the next release will have. All lower ones are released. */
   static final int OPEN = 8;
+  static final int LAST = OPEN - 1;
   static final Path FOLDER = Path.of("src/test/compatibility");
 
   private Levels() {}

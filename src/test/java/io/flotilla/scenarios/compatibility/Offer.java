@@ -48,7 +48,7 @@ record Offer(String subject, Optional<String> closedBy) {
     }
     List<Line> missing = today.stream().map(Offer::subject).distinct().filter(subject -> ledger.find(subject).isEmpty())
         .map(subject -> Line.unreleased(subject, "")).toList();
-    ledger.verify(missing, "Once they are released, they must stay forever.");
+    ledger.verify(missing, "Once they are released, programs rely on them.");
   }
 
   private static String kindOf(String subject) {

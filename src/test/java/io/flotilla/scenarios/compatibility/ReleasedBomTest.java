@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds and tests a project that was written for the bill of materials of 1.0.0, with today's version. The project is in
+ * Builds and tests the examples of the last release in a project that imports the bill of materials. The project is in
  * {@code src/test/resources/bom-project}. It gets today's libraries from a local repository of its own.
  */
 @Tag("slow")
@@ -41,7 +41,7 @@ class ReleasedBomTest {
   @Test
   void theProjectPassesItsTestsWithOnlyItsVersionChanged() throws IOException, InterruptedException {
     Path project = copyProject();
-    Zips.unpack(Levels.file(2, ReleasedExamplesTest.SOURCES), project.resolve("examples/src"));
+    Zips.unpack(Levels.file(Levels.LAST, ReleasedExamplesTest.SOURCES), project.resolve("examples/src"));
     Path repository = folder.resolve("repository");
     linkOtherLibraries(repository);
     installFlotilla(repository.resolve("io/flotilla"));

@@ -1,8 +1,8 @@
 package io.flotilla.scenarios.compatibility;
 
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.joining;
 
-import io.flotilla.codec.InternalApi;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -18,7 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,27 +33,24 @@ final class Signatures {
   private static final Set<Type> IMPLIED_SUPERTYPES = Set.of(Object.class, Record.class);
 
   private final Class<?> type;
-  private final Set<String> mentioned = new TreeSet<>();
   private final List<Offer> offers = new ArrayList<>();
   private final String name;
   private final String declaration;
 
   Signatures(Class<?> type) {
     this.type = type;
-    this.name = text(type);
+    this.name = type.getName();
     this.declaration = "type %s%s %s".formatted(name, variables(type.getTypeParameters()), kind());
     addSupertypes(type);
     addCases();
     addMembers();
-    Arrays.stream(type.getDeclaredClasses()).filter(nested -> Modifier.isPublic(nested.getModifiers()))
-        .forEach(nested -> mentioned.add(nested.getName()));
     offers.sort(Comparator.comparing(Offer::subject));
     offers.addFirst(Offer.of(declaration));
   }
 
   /** The line of a class whose members are not offered. */
   static Offer nameOf(Class<?> type) {
-    return Offer.of("name " + OBVIOUS_PACKAGE.matcher(type.getName()).replaceAll(""));
+    return shortened(Offer.of("name " + type.getName()));
   }
 
   /** The full name of the class in a line that begins with {@code type} or {@code name}. */
@@ -61,17 +59,29 @@ final class Signatures {
   }
 
   List<Offer> offers() {
-    return offers;
+    return offers.stream().map(Signatures::shortened).toList();
   }
 
-  /** The names of Flotilla's classes that are nested in this one, or that its signatures contain. */
-  Set<String> mentioned() {
-    return mentioned;
+  /** The names of the offered classes that are nested in this one, or that its offered signatures contain. */
+  List<String> mentioned() {
+    Stream<String> nested = Arrays.stream(type.getDeclaredClasses()).filter(each -> Modifier.isPublic(each.getModifiers()))
+        .map(Class::getName);
+    return Stream.concat(nested, offers.stream().map(Offer::subject).flatMap(Signatures::classesIn))
+        .filter(not(OfferedClasses::isInternal)).toList();
+  }
+
+  private static Stream<String> classesIn(String text) {
+    return OUR_CLASS.matcher(text).results().map(MatchResult::group);
+  }
+
+  private static Offer shortened(Offer offer) {
+    UnaryOperator<String> shorten = text -> OBVIOUS_PACKAGE.matcher(text).replaceAll("");
+    return new Offer(shorten.apply(offer.subject()), offer.closedBy().map(shorten));
   }
 
   private String kind() {
     if (type.isRecord()) {
-      return Arrays.stream(type.getRecordComponents()).map(part -> text(part.getGenericType()) + " " + part.getName())
+      return Arrays.stream(type.getRecordComponents()).map(part -> part.getGenericType().getTypeName() + " " + part.getName())
           .collect(joining(", ", "record(", ")"));
     }
     if (type.isInterface()) {
@@ -85,7 +95,7 @@ final class Signatures {
       return;
     }
     Stream.concat(Stream.ofNullable(subtype.getGenericSuperclass()), Arrays.stream(subtype.getGenericInterfaces()))
-        .filter(supertype -> !IMPLIED_SUPERTYPES.contains(supertype)).forEach(supertype -> add("extends", text(supertype)));
+        .filter(supertype -> !IMPLIED_SUPERTYPES.contains(supertype)).forEach(supertype -> add("extends", supertype.getTypeName()));
     Stream.concat(Stream.ofNullable(subtype.getSuperclass()), Arrays.stream(subtype.getInterfaces()))
         .forEach(this::addSupertypes);
   }
@@ -93,8 +103,13 @@ final class Signatures {
   private void addCases() {
     Stream<String> constants = Arrays.stream(Objects.requireNonNullElse(type.getEnumConstants(), new Object[0]))
         .map(constant -> ((Enum<?>) constant).name());
-    Stream.concat(constants, EncodedTypes.casesOf(type).stream().map(this::text)).map(leaf -> subject("case", leaf))
-        .forEach(leaf -> offers.add(OfferedClasses.mayGrow(type) ? Offer.of(leaf) : Offer.closedBy(declaration, leaf)));
+    for (String leaf : Stream.concat(constants, EncodedTypes.casesOf(type).stream().map(Class::getName)).toList()) {
+      if (OfferedClasses.mayGrow(type)) {
+        add("case", leaf);
+      } else {
+        offers.add(Offer.closedBy(declaration, subject("case", leaf)));
+      }
+    }
   }
 
   private void addMembers() {
@@ -103,7 +118,7 @@ final class Signatures {
     }
     for (Field field : type.getDeclaredFields()) {
       if (isVisible(field) && !field.isEnumConstant()) {
-        add("field", modifiers(field) + text(field.getGenericType()) + " " + field.getName());
+        add("field", modifiers(field) + field.getGenericType().getTypeName() + " " + field.getName());
       }
     }
     for (Constructor<?> constructor : type.getDeclaredConstructors()) {
@@ -112,14 +127,14 @@ final class Signatures {
       }
     }
     Stream.concat(Arrays.stream(type.getMethods()), Arrays.stream(type.getDeclaredMethods())).distinct()
-        .filter(method -> isVisible(method) && !isImplied(method) && !isInternal(method)).forEach(this::addMethod);
+        .filter(method -> isVisible(method) && !isImplied(method)).forEach(this::addMethod);
   }
 
   private void addMethod(Method method) {
     String signature = modifiers(method) + (variables(method.getTypeParameters()) + " ").stripLeading()
-        + text(method.getGenericReturnType()) + " " + method.getName() + parameters(method);
+        + method.getGenericReturnType().getTypeName() + " " + method.getName() + parameters(method);
     boolean isAbstract = Modifier.isAbstract(method.getModifiers());
-    if (isOurs(method.getDeclaringClass())) {
+    if (isOurs(method.getDeclaringClass()) && !OfferedClasses.isWiring(type, method)) {
       add("method", signature);
     }
     if (isExtensible() && isAbstract) {
@@ -142,11 +157,6 @@ final class Signatures {
         && Arrays.stream(type.getRecordComponents()).anyMatch(part -> part.getAccessor().equals(method));
     boolean isOfEveryEnum = type.isEnum() && Set.of("values", "valueOf").contains(method.getName());
     return isAccessor || isOfEveryEnum || OF_EVERY_OBJECT.contains(method.getName());
-  }
-
-  /** An abstract method cannot be internal, because programs must implement it. */
-  private static boolean isInternal(Method method) {
-    return method.isAnnotationPresent(InternalApi.class) && !Modifier.isAbstract(method.getModifiers());
   }
 
   private static boolean isVisible(Member member) {
@@ -174,21 +184,18 @@ final class Signatures {
   private String variables(TypeVariable<?>[] variables) {
     return variables.length == 0 ? "" : Arrays.stream(variables)
         .map(variable -> variable.getName() + " extends " + texts(variable.getBounds(), " & "))
-        .map(variable -> variable.replaceFirst(" extends Object$", ""))
+        .map(variable -> variable.replaceFirst(" extends java.lang.Object$", ""))
         .collect(joining(", ", "<", ">"));
   }
 
   private String texts(Type[] types, String separator) {
-    return Arrays.stream(types).map(this::text).collect(joining(separator));
-  }
-
-  private String text(Type used) {
-    OUR_CLASS.matcher(used.getTypeName()).results().forEach(found -> mentioned.add(found.group()));
-    return OBVIOUS_PACKAGE.matcher(used.getTypeName()).replaceAll("");
+    return Arrays.stream(types).map(Type::getTypeName).collect(joining(separator));
   }
 
   private void add(String kind, String detail) {
-    offers.add(Offer.of(subject(kind, detail)));
+    if (classesIn(detail).noneMatch(OfferedClasses::isInternal)) {
+      offers.add(Offer.of(subject(kind, detail)));
+    }
   }
 
   private String subject(String kind, String detail) {

@@ -16,7 +16,6 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.throttle.Throttles;
-import io.flotilla.codec.InternalApi;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
@@ -111,23 +110,19 @@ public final class NodeContext {
     return admission;
   }
 
-  @InternalApi
   public Throttles throttles() {
     return throttles;
   }
 
-  @InternalApi
   public QuotaGuard quotas() {
     return quotas;
   }
 
-  @InternalApi
   public List<MeteredStore> meteredStores() {
     return services.meteredStores();
   }
 
   /** The ports report their requests here. */
-  @InternalApi
   public RequestMonitor requests() {
     return requests;
   }
@@ -171,39 +166,32 @@ public final class NodeContext {
     return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
   }
 
-  @InternalApi
   public Duties duties() {
     return duties;
   }
 
-  @InternalApi
   public ReplicaChecks checks() {
     return checks;
   }
 
-  @InternalApi
   public NodeHealth health() {
     return health;
   }
 
   /** Empty in the simulation. */
-  @InternalApi
   public Optional<SpaceReclaimer> reclaimer() {
     return reclaimer;
   }
 
   /** A service adds its own disk to it. */
-  @InternalApi
   public Watchdog watchdog() {
     return watchdog;
   }
 
-  @InternalApi
   public StopNotice stopNotice() {
     return stopNotice;
   }
 
-  @InternalApi
   public NodeQuestions questions() {
     return new NodeQuestions(system(), self, directory, actors, this::folderLevel);
   }

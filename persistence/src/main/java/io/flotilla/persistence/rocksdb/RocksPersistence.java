@@ -1,6 +1,5 @@
 package io.flotilla.persistence.rocksdb;
 
-import io.flotilla.codec.InternalApi;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.JournalArchive;
@@ -123,7 +122,6 @@ public final class RocksPersistence implements Extension {
   }
 
   /** Lets the database use the kinds of files that the level of a node's folder allows. */
-  @InternalApi
   public void follow(IntSupplier level) {
     folderLevel = level;
   }
@@ -136,7 +134,6 @@ public final class RocksPersistence implements Extension {
     return journal;
   }
 
-  @InternalApi
   public QuarantineStore quarantine() {
     return quarantine;
   }

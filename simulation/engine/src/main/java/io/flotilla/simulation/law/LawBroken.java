@@ -1,22 +1,24 @@
 package io.flotilla.simulation.law;
 
 /** A simulation has found a broken law. */
-@SuppressWarnings("deprecation")
-public final class LawBroken extends io.flotilla.simulation.LawBroken {
+public final class LawBroken extends AssertionError {
   private static final long serialVersionUID = 1;
 
+  private final String law;
+
   public LawBroken(String law, String how) {
-    super(law, how);
+    super(law + ": " + how);
+    this.law = law;
   }
 
   public LawBroken(String law, AssertionError how) {
-    super(law, how);
+    super(how.getMessage(), how);
+    this.law = law;
   }
 
   /** The name of the law, as in the paper if the law is from there. */
-  @Override
   public String law() {
-    return super.law();
+    return law;
   }
 
   /** Requires that the run has a property. */

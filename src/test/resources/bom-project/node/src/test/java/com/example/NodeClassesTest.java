@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeClassesTest {
   @Test
-  void flotillaHttpApiHasTheWholeNode() {
+  void flotillaNodeHasTheWholeNode() {
     assertThat(List.of(BackupReader.class, ProblemParsingErrorHandler.class, ProcessMetrics.class, NodeMain.class, S3Settings.class))
         .allSatisfy(type -> assertThat(type.getDeclaredMethods()).isNotEmpty());
     assertThat(List.of("/flotilla-node.conf", "/logback.xml", "/console/main.js")).allMatch(name -> NodeMain.class.getResource(name) != null);
