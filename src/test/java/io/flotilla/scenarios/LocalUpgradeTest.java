@@ -28,6 +28,7 @@ class LocalUpgradeTest {
   void itsNodesRestartOneByOneAndGetTheCertificateTogether() throws IOException, InterruptedException {
     List<String> oldUp = new ArrayList<>(Release.ofLevel(LAST_LEVEL_WITHOUT_CERTIFICATE).command(Program.COMMAND));
     oldUp.addAll(List.of("up", "--detach", "--heap", "256m", "--http-port", Integer.toString(LocalCluster.freePorts(3))));
+    oldUp.add("-Dflotilla.mapreduce.bad-record-attempts=3"); // Its folder must open although this setting is gone.
     Cli.Result started = Cli.run(new ProcessBuilder(oldUp).directory(folder.toFile()));
     try (LocalCluster cluster = LocalCluster.of(folder.resolve(".flotilla"))) {
       assertThat(started.status()).as(started.err()).isZero();

@@ -21,7 +21,6 @@ import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
-import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.traffic.RequestMonitor;
@@ -98,7 +97,12 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     return from(given, List.of());
   }
 
-  /** The same for a node that also has these services. */
+  /** Whether a node would refuse this key because this version has no such setting. */
+  public static boolean isUnknown(String key) {
+    return UnknownKeys.isUnknownInOwnBlock(key, ConfigFactory.defaultReference());
+  }
+
+  /** The same as {@link #from(Config)}, for a node that also has these services. */
   static NodeSettings from(Config given, List<ServiceFrontend.Factory> more) {
     NodeSettings settings = from(given, ConfigFactory.defaultReference(), more);
     var _ = LogSettings.from(given);
@@ -106,8 +110,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   /** The same with these defaults of Flotilla and its libraries. It ignores {@code flotilla.log}, and needs no Logback. */
-  public static NodeSettings from(Config given, Config reference, List<ServiceFrontend.Factory> more) {
-    Config operator = OldKeys.translate(given);
+  public static NodeSettings from(Config operator, Config reference, List<ServiceFrontend.Factory> more) {
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG)
         .withFallback(PekkoLogger.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);

@@ -23,7 +23,6 @@ final class UnknownKeys {
   private static final Logger LOG = LoggerFactory.getLogger(UnknownKeys.class);
   private static final String OWN = "flotilla";
   private static final Set<String> BLOCKS = Set.of(OWN, "pekko", "ssl-config");
-  private static final String HTTP_LIBRARY = "pekko.http";
   /** A list's key, an index, and the field if the list has nodes. */
   private static final Pattern LIST_ELEMENT = Pattern.compile("(.+)\\.(?:0|[1-9][0-9]{0,8})(?:\\.(?:id|host|port))?");
   private static final int MAX_TYPOS = 2;
@@ -49,12 +48,14 @@ final class UnknownKeys {
     for (String top : new TreeSet<>(operator.root().keySet())) {
       if (top.equals(OWN)) {
         pathsIn(operator, top).forEach(keys::checkOwn);
-      } else if (top.equals("pekko") && resolved.hasPath(HTTP_LIBRARY) && !reference.hasPath(HTTP_LIBRARY)) {
-        LOG.warn("The block {} has no effect, because the REST API has its settings in flotilla.http", HTTP_LIBRARY);
       } else if (!BLOCKS.contains(top) && !isSubstituted(top, text)) {
         pathsIn(reference.root().containsKey(top) ? operator : resolved, top).forEach(keys::checkStray);
       }
     }
+  }
+
+  static boolean isUnknownInOwnBlock(String path, Config reference) {
+    return path.startsWith(OWN + ".") && !new UnknownKeys(reference).accepts(path);
   }
 
   /** Whether a substitution in a rendered configuration uses this key or environment variable. */
@@ -67,9 +68,13 @@ final class UnknownKeys {
   }
 
   private void checkOwn(String path) {
-    if (!reference.hasPathOrNull(path) && !isOpen(path) && !isInList(path)) {
+    if (!accepts(path)) {
       throw unknown(path, similarTo(plain(path), known).or(() -> endingWith(ConfigUtil.splitPath(path).getLast())));
     }
+  }
+
+  private boolean accepts(String path) {
+    return reference.hasPathOrNull(path) || isOpen(path) || isInList(path);
   }
 
   /** Properties write a list as {@code folders.0} and {@code folders.1}. */

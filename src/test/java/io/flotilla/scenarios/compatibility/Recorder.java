@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <li>Write the requests, commands and options that the level adds into a FILE like {@code exchanges.jsonl}, without answers.
  *     Those of former levels are replayed from their own files.
  * <li>Run {@code mvn verify -Dtest=Recorder -Dlevel=N -Dexchanges=FILE}, and read the recorded answers.
- * <li>Raise {@code Levels.OPEN}, and add the digests to {@code ReleasedFilesTest}.
+ * <li>Raise {@code Levels.OPEN}, and add the digests to {@code ReleasedFilesTest}. Delete the configuration and the examples
+ *     of the level before.
  * <li>In a later commit, add the released one to {@code Release}. Only then do tests run its own jars.
  * <li>Before anything new is stored or sent, raise {@code Level.HIGHEST} and the version. A feature names its own level,
  *     never {@code Level.HIGHEST}.

@@ -2,7 +2,6 @@ package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.codec.Level;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -24,10 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the unchanged examples of each release against today's node. */
+/** Runs the unchanged examples of the last release against today's node. */
 @Tag("slow")
 @Tag("release")
 class ReleasedExamplesTest {
@@ -42,7 +39,7 @@ class ReleasedExamplesTest {
   @BeforeAll
   static void start(@TempDir Path shared) throws IOException {
     nodeFolder = SingleNode.dataIn(shared);
-    node = new SingleNode(shared, 1);
+    node = new SingleNode(shared, 1, "access = off", List.of()); // The example of the thin client has no token.
   }
 
   @AfterAll
@@ -50,44 +47,37 @@ class ReleasedExamplesTest {
     node.close();
   }
 
-  @ParameterizedTest
-  @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
-  void theyCompileAndRunWithTodaysJars(int level) throws Exception {
-    Path sources = Zips.unpack(Levels.file(level, SOURCES), folder.resolve("src"));
+  @Test
+  void theyCompileWithTodaysJars() throws IOException {
+    Path sources = Zips.unpack(Levels.file(Levels.LAST, SOURCES), folder.resolve("src"));
     Path classes = folder.resolve("classes");
-    Path jar = folder.resolve("examples.jar");
     // The tests of the examples implement KvClient and MapContext, so they are compiled too.
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
     try (Stream<Path> files = Files.walk(sources)) {
       files.filter(Files::isRegularFile).map(Path::toString).forEach(arguments::add);
     }
-    runTool("javac", arguments);
-    runTool("jar", List.of("--create", "--file", jar.toString(), "-C", classes.toString(), "."));
-
-    runAll(level, withTodaysJars(jar), jar);
-  }
-
-  @ParameterizedTest
-  @MethodSource("io.flotilla.scenarios.cluster.Release#levels")
-  void theyRunWithTheJarsOfTheirRelease(int level) throws Exception {
-    Release release = Release.ofLevel(level);
-
-    runAll(level, release.clientClassPath(), release.examplesJar());
+    compile(arguments);
   }
 
   @Test
-  void theClassesOfTheLastReleaseRunWithTodaysJars() throws Exception {
-    int level = Release.levels().toList().getLast();
-    Path jar = Release.ofLevel(level).examplesJar();
+  void theyRunWithTheJarsOfTheirRelease() throws Exception {
+    Release release = Release.ofLevel(Levels.LAST);
 
-    runAll(level, withTodaysJars(jar), jar);
+    runAll(release.clientClassPath(), release.examplesJar());
+  }
+
+  @Test
+  void theirClassesRunWithTodaysJars() throws Exception {
+    Path jar = Release.ofLevel(Levels.LAST).examplesJar();
+
+    runAll(withTodaysJars(jar), jar);
   }
 
   @Test
   void aProgramOfOnlyTheJournalPluginKeepsItsClassesAndItsData() throws Exception {
-    String released = Release.ofLevel(Release.levels().toList().getLast()).clientClassPath();
-    runTool("javac", List.of("-proc:none", "-cp", released, "-d", folder.toString(), "src/test/resources/journal-program/Diary.java"));
+    String released = Release.ofLevel(Levels.LAST).clientClassPath();
+    compile(List.of("-proc:none", "-cp", released, "-d", folder.toString(), "src/test/resources/journal-program/Diary.java"));
     String today = Program.NODE.jars().stream().filter(jar -> jar.getFileName().toString().matches("(?!flotilla-).*|flotilla-(base|persistence)-.*"))
         .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
 
@@ -107,14 +97,14 @@ class ReleasedExamplesTest {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static void runTool(String name, List<String> arguments) {
+  private static void compile(List<String> arguments) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
-    int status = ToolProvider.findFirst(name).orElseThrow().run(writer, writer, arguments.toArray(String[]::new));
+    int status = ToolProvider.findFirst("javac").orElseThrow().run(writer, writer, arguments.toArray(String[]::new));
     assertThat(status).as("Released programs must compile unchanged, so keep what they use:%n%s", output).isZero();
   }
 
-  private void runAll(int level, String classPath, Path jar) throws IOException, InterruptedException {
+  private void runAll(String classPath, Path jar) throws IOException, InterruptedException {
     String name = folder.getFileName().toString();
     command("kv", "put", name, "41");
     awaitLine(classPath, "42", "com.example.counter.Counter", node.contact(), name);
@@ -125,23 +115,13 @@ class ReleasedExamplesTest {
     awaitLine(classPath, "[1-9]\\d* of 200 transfers committed, total: Committed\\[\\w+=10000]",
         "com.example.bank.Transfers", node.contact());
 
-    if (level > Level.FIRST) {
-      runShop(level, classPath);
-    }
+    command("kv", "put", "stock/lamp", "3");
+    awaitLine(classPath, name + ": one lamp, 2 left", "com.example.shop.Shop", node.url().toString(), name, "lamp");
 
     Files.writeString(folder.resolve("words.txt"), "Least of all stale tales\n");
     command("mr", "run", "com.example.anagrams.Anagrams", "--jar", jar.toString(), "--input", "words.txt",
         "--output", "anagrams", "--reducers", "1");
     assertThat(folder.resolve("anagrams/part-r-00000")).hasContent("aelst\tleast,stale,tales");
-  }
-
-  /** This example of the thin client has no token, so it needs a node without access control. */
-  private void runShop(int level, String classPath) throws IOException, InterruptedException {
-    try (SingleNode open = new SingleNode(Files.createDirectory(folder.resolve("open")), level, "access = off", List.of())) {
-      String url = open.url().toString();
-      Cli.until(result -> result.status() == 0, folder, "kv", "put", "stock/lamp", "3", "--endpoint", url);
-      awaitLine(classPath, "order-1: one lamp, 2 left", "com.example.shop.Shop", url, "order-1", "lamp");
-    }
   }
 
   private void command(String... arguments) throws IOException, InterruptedException {

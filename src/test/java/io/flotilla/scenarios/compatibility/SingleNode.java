@@ -28,24 +28,22 @@ final class SingleNode implements AutoCloseable {
    * Starts the node, and waits until it is ready.
    *
    * @param folder has the node's data in {@link #dataIn}, and gets its output
-   * @param level the node uses the {@code application.conf} of this level, like an operator who has copied it
+   * @param level the node runs the services that the release of this level had
    * @param settings more configuration
    */
   SingleNode(Path folder, int level, String settings, List<String> jvmOptions) throws IOException {
     this.folder = folder;
-    Path released = Levels.file(level, ReleasedConfigurationTest.FILE).toAbsolutePath();
     Path config = Files.writeString(folder.resolve("node.conf"), """
-        include required(file("%s"))
         flotilla {
           access = on
           insecure = on # The cluster clients of the releases connect without a certificate.
           http.port = %d
-          remoting.port = %3$d
-          cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 4, balance = off }
+          remoting.port = %2$d
+          cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %2$d }], groups = 4, balance = off }
           kv { shards = 1, request-timeout = 50 s }
-          %4$s
+          %3$s
         }
-        """.formatted(released, httpPort, httpPort + 1, services(level) + settings));
+        """.formatted(httpPort, httpPort + 1, services(level) + settings));
     Path output = folder.resolve("node.out");
     process = Cli.startNode(folder, output, jvmOptions,
         List.of("--id", "n1", "--data", dataIn(folder).toString(), "--config", config.toString()));

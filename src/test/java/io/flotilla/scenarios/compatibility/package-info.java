@@ -4,13 +4,13 @@
  *
  * <ul>
  * <li>{@code StoredFormatsTest}, {@code JavaApiTest} and {@code CommandsAndRoutesTest} each compare the code with a
- *     {@code Ledger}, a list to which lines are only added.
+ *     {@code Ledger}, a list of what each level has added.
  * <li>{@code GoldenFolderTest} and {@code ExchangesTest} replay recorded {@code Exchange}s against real nodes.
  * <li>Each golden folder is also raised to today's level, and restarted.
  * <li>{@code GoldenMachineTest} opens the folder of an embedded node with a user's state machine.
  * <li>{@code GoldenQuarantineTest} opens the folders of three nodes, one of which has a quarantined replica.
  * <li>{@code GoldenContentsTest} proves that a folder has the records of its level. {@code GoldenBackupTest} restores its backups.
- * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of a release.
+ * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of the last release.
  * <li>{@code Recorder} creates the files of a level once, and {@code ReleasedFilesTest} keeps them unchanged.
  * </ul>
  *
@@ -26,7 +26,7 @@
  *
  * <p>{@code mvn test} checks the ledgers and the settings, and {@code mvn verify} the folders and backups. The area
  * {@code release} replays the exchanges and examples, upgrades a running cluster of each release, and builds a project that
- * was written for the bill of materials of 1.0.0. It builds each released commit once, into
+ * imports the bill of materials. It builds each released commit once, into
  * {@code ~/.cache/flotilla/releases} (or below {@code $XDG_CACHE_HOME}), which you can delete at any time. Without the git
  * history, those tests are skipped. {@code -Dflotilla.release.N=DIR} names a checkout of level N that is already built.
  */

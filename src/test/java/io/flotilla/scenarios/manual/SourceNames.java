@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class SourceNames {
   private static final Pattern SOURCE = Pattern.compile(".*\\.(java|js|py|sh|conf|options|xml|yml|json|service|timer|mutant)|(.*/)?[\\w-]+");
   /** The files of old releases, and these tests, have names that the product lacks. */
-  private static final Pattern SKIPPED = Pattern.compile("src/test/(compatibility|resources/c516f53|.*/manual)/.*");
+  private static final Pattern SKIPPED = Pattern.compile("src/test/(compatibility|.*/manual)/.*");
   private static final Pattern COMMENT = Pattern.compile("\\s*(/\\*|\\*|//|#)");
   private static final Set<String> DECLARES_TYPE = Set.of("class", "record", "enum", "interface");
   private static final String DELIMITERS = " \t\n\"'`()[]{}<>,;:=+*/\\|&!?@$%^~#";

@@ -4,6 +4,7 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.flotilla.node.NodeIds;
+import io.flotilla.node.NodeSettings;
 import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.SerializationFeature;
+import java.util.function.Consumer;
 
 /**
  * {@code cluster.json}: the cluster that {@code up} created in a data folder. Later starts use the same ports and settings. The groups
@@ -119,6 +121,16 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
     more.add(node);
     more.sort(Comparator.comparing(Node::id, BY_NUMBER));
     return new ClusterPlan(founders, groups, formed, heap, zones, settings, more);
+  }
+
+  /** An earlier release may have saved settings that this one lacks. No node would start with them, and no option removes them. */
+  public ClusterPlan withoutUnknownSettings(Consumer<String> warn) {
+    Map<String, String> known = new TreeMap<>(settings);
+    for (String key : settings.keySet().stream().filter(NodeSettings::isUnknown).toList()) {
+      warn.accept("This version has no setting %s, so the cluster runs without it. See CHANGELOG.md.".formatted(key));
+      known.remove(key);
+    }
+    return new ClusterPlan(founders, groups, formed, heap, zones, known, nodes);
   }
 
   public ClusterPlan whenFormed() {

@@ -215,7 +215,7 @@ public final class UpCommand implements Callable<Integer> {
     FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
       throw new CommandFailedException(obstacle);
     });
-    Optional<ClusterPlan> before = earlierPlan(cluster.folder());
+    Optional<ClusterPlan> before = earlierPlan(cluster.folder()).map(saved -> saved.withoutUnknownSettings(this::say));
     if (before.isEmpty()) {
       cluster.refuseForeignFiles();
     }

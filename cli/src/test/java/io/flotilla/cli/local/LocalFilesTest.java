@@ -152,6 +152,19 @@ class LocalFilesTest {
         .hasMessageContainingAll("do not use " + certificate, "Run 'down'");
   }
 
+  @Test
+  void aSavedSettingThatThisVersionLacksIsDroppedWithAWarning() {
+    Map<String, String> known = Map.of("flotilla.kv.max-value-size", "64KiB", "pekko.loglevel", "INFO");
+    ClusterPlan saved = PLAN.with(Optional.empty(), List.of(), known)
+        .with(Optional.empty(), List.of(), Map.of("flotilla.raft.thrifty-delay", "1ms"));
+    List<String> warnings = new ArrayList<>();
+
+    assertThat(saved.withoutUnknownSettings(warnings::add).settings()).isEqualTo(known);
+    assertThat(warnings).singleElement().asString().contains("no setting flotilla.raft.thrifty-delay");
+    assertThatThrownBy(() -> NodeConfig.checked(folder, saved, PLAN.nodes().getFirst()))
+        .hasMessageContaining("unknown setting flotilla.raft.thrifty-delay");
+  }
+
   private void writeConfigOfAnOlderRelease() throws IOException {
     Files.createDirectories(folder.resolve("conf"));
     Files.writeString(NodeConfig.fileOf(folder, "n1"), "# Written by 'flotilla up' at each start.\nflotilla.remoting.port = 18080\n");

@@ -26,7 +26,6 @@ import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.settings.OldKeys;
 import io.flotilla.tls.LocalClusterSettings;
 import io.flotilla.tls.RemotingTls;
 import io.flotilla.work.WholeStart;
@@ -92,8 +91,7 @@ public final class KvClients {
   }
 
   private static CoordinationClient start(List<String> contacts, Config config) {
-    Config withDefaults = OldKeys.translate(
-        config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference()).resolve());
+    Config withDefaults = config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference()).resolve();
     KvSettings settings = KvSettings.from(withDefaults);
     List<Endpoint> nodes = contacts.stream().map(Endpoint::parse).toList();
     Contacts addresses = new Contacts(nodes.stream().map(Endpoint::address).toList(),
