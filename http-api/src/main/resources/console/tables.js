@@ -56,9 +56,9 @@ function create() {
     note('The command line can give each family its own rules.'));
 }
 
-/** Drops the table that the list has shown, and no later one with its name. Older nodes show no incarnation. */
+/** Drops the table that the list has shown, and no later one with its name. */
 function drop(name, incarnation) {
-  const headers = incarnation ? { 'Flotilla-Incarnation': incarnation } : {};
+  const headers = { 'Flotilla-Incarnation': incarnation };
   const dropAll = async () => {
     const { status } = await request(`tables/${name}`, { method: 'DELETE', headers });
     if (status === 202) await dropAll().catch(unlessMissing);

@@ -18,7 +18,7 @@ paths:
           in: query
           description: |
             The parts to add, separated by commas; see `listBackupParts`. `all` stands for the registers and the application's
-            state machines. It needs level 3, and release 1.0.0 cannot read such a file.
+            state machines.
           schema: {type: string}
         - name: keys-only
           in: query

@@ -29,7 +29,6 @@ public record BackupHeader(Instant time, String version, long revision, Optional
   /** How far a backup's time may be ahead of a command's clock. Beyond that, one of the two clocks counts as wrong. */
   public static final Duration MAX_LEAD = Duration.ofMinutes(15);
 
-  /** A backup has the lowest format that can hold it, so that older programs can read it. */
   private static final int FORMAT = 1;
   private static final int FORMAT_WITH_TREE = 2;
   private static final int FORMAT_WITH_ETCD = 3;
@@ -99,19 +98,16 @@ public record BackupHeader(Instant time, String version, long revision, Optional
   }
 
   byte[] toLine() {
-    int format = !origin.equals(Origin.UNKNOWN) ? FORMAT_WITH_ORIGIN
-        : !parts.isEmpty() || !lacks.isEmpty() ? FORMAT_WITH_PARTS
-        : etcdRevision.isPresent() ? FORMAT_WITH_ETCD : treeZxid.isPresent() ? FORMAT_WITH_TREE : FORMAT;
+    // Until level 8, a backup has no origin, and release 1.5.0 must be able to restore it.
+    int format = origin.equals(Origin.UNKNOWN) ? FORMAT_WITH_PARTS : FORMAT_WITH_ORIGIN;
     ObjectNode line = Fields.newObject().put("flotilla", "backup").put("format", format)
         .put("time", time.toString()).put("version", version).put("revision", revision);
     treeZxid.ifPresent(zxid -> line.put("zxid", zxid));
     etcdRevision.ifPresent(ofEtcd -> line.put("etcdRevision", ofEtcd));
     origin.cluster().ifPresent(id -> line.put("cluster", id));
     origin.hasAccessControl().ifPresent(isOn -> line.put("accessControl", isOn));
-    if (format >= FORMAT_WITH_PARTS) {
-      parts.forEach(line.putArray("parts")::add);
-      lacks.forEach(line.putArray("lacks")::add);
-    }
+    parts.forEach(line.putArray("parts")::add);
+    lacks.forEach(line.putArray("lacks")::add);
     return Fields.lineOf(line);
   }
 

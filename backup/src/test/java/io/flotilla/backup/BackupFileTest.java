@@ -108,7 +108,7 @@ class BackupFileTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      "format":1,            | "format":6,"x":0,     | line 1: the backup has format 6, but this version reads only up to format 5
+      "format":4,            | "format":6,"x":0,     | line 1: the backup has format 6, but this version reads only up to format 5
       "time":"2026           | "time":"26            | line 1: time = "26-12-26T17:00:00.250Z": must be a time
       "name":"ops","read"    | "name":"o s","read"   | line 2: name = "o s": must be a letter or digit
       "name":"shop","read"   | "name":"ops","read"   | line 3: name = "ops": must appear only once

@@ -43,7 +43,7 @@ class ZnodeLinesTest {
   void aBackupKeepsEachFieldAndAReaderOfKeysSkipsTheTree() throws IOException {
     assertHasTheSamples(backup());
     assertThat(Samples.keysOf(backup())).usingRecursiveComparison().isEqualTo(Samples.KEYS);
-    assertThat(Samples.unpacked(Samples.backupOf(Samples.KEYS))).contains("\"format\":1,").doesNotContain("zxid");
+    assertThat(Samples.unpacked(Samples.backupOf(Samples.KEYS))).contains("\"format\":4,").doesNotContain("zxid");
   }
 
   @ParameterizedTest
@@ -56,7 +56,7 @@ class ZnodeLinesTest {
       "creates":-7       | "creates":2147483648                   | must be a whole number
       "czxid":1,         | "czxid":-1,                            | each zxid must be from 0
       "ageMillis":1234   | "ageMillis":1235                       | sha256 does not match
-      "format":2         | "format":1                             | unknown field 'zxid'
+      "format":4         | "format":1                             | unknown field 'zxid'
       """)
   void aBrokenRuleIsNamed(String text, String replacement, String message) throws IOException {
     byte[] edited = Samples.unpacked(backup()).replace(text, replacement).getBytes(UTF_8);

@@ -2,6 +2,7 @@ package io.flotilla.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
@@ -64,8 +65,16 @@ class BackupCreateTest {
       exchange.getResponseBody().write(body, 0, requests.size() <= brokenResponses ? body.length / 2 : body.length);
       exchange.close();
     });
-    node.createContext("/v1/backup/parts", exchange -> ScriptedNode.refuse(exchange, 404)); // as a node of 1.0.0
+    node.createContext("/v1/backup/parts", BackupCreateTest::answerWithNothing);
+    node.createContext("/v1/backup/state", BackupCreateTest::answerWithNothing);
     return create(options);
+  }
+
+  private static void answerWithNothing(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(new byte[] {'{', '}'});
+    }
   }
 
   private int create(String... options) {
@@ -86,21 +95,15 @@ class BackupCreateTest {
     assertThat(cli.out()).contains(said);
   }
 
-  /** A node of 1.1.0 refuses the field {@code lacks} with 400, and a cluster at level 3 with 409. */
   @ParameterizedTest
-  @CsvSource({"files, 200, 0", "files, 400, 0", "files, 409, 0", "s3-keys, 200, 0", "s3-keys, 400, 1", "s3-keys, 409, 1"})
-  void aPartialBackupIsNeverNotedAsCompleteUnlessItLacksOnlyTheS3Keys(String lacks, int status, int plainNotes)
-      throws IOException {
+  @CsvSource({"files", "s3-keys"})
+  void aPartialBackupIsNotedWithWhatItLacks(String lacks) throws IOException {
     byte[] backup = backupWith(
         new BackupHeader(Instant.EPOCH, "1.1.0", 1, OptionalLong.empty(), OptionalLong.empty(), List.of(), List.of(lacks)));
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext("/", exchange -> {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       requests.add(body);
-      if (body.contains("lacks") && status != 200) {
-        ScriptedNode.refuse(exchange, status);
-        return;
-      }
       exchange.sendResponseHeaders(200, 0);
       exchange.getResponseBody().write(exchange.getRequestURI().getPath().equals("/v1/backup") ? backup : new byte[] {'{', '}'});
       exchange.close();
@@ -108,22 +111,16 @@ class BackupCreateTest {
 
     assertThat(create()).as(cli.err()).isZero();
     assertThat(requests).filteredOn(body -> body.contains(lacks)).hasSize(1);
-    assertThat(requests).filteredOn(body -> body.contains("lastBackup") && !body.contains("lacks")).hasSize(plainNotes);
+    assertThat(requests).filteredOn(body -> body.contains("lastBackup") && !body.contains("lacks")).isEmpty();
     assertThat(cli.err()).doesNotContain("does not know");
   }
 
-  /** Below level 3, only a header of the download names the parts. */
   @ParameterizedTest
-  @CsvSource({"200, --json, 1", "200, --without=files, 0", "409, --json, 1", "409, --without=files, 0"})
-  void aFileThatWouldLackTheObjectsNeedsAnOptionThatNamesThem(int statusOfParts, String option, int status) throws IOException {
+  @CsvSource({"--json, 1", "--without=files, 0"})
+  void aFileThatWouldLackTheObjectsNeedsAnOptionThatNamesThem(String option, int status) throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext("/", exchange -> {
       String path = exchange.getRequestURI().getPath();
-      if (path.equals("/v1/backup/parts") && statusOfParts != 200) {
-        ScriptedNode.refuse(exchange, statusOfParts);
-        return;
-      }
-      exchange.getResponseHeaders().add("Flotilla-Left-Out", "files");
       exchange.sendResponseHeaders(200, 0);
       exchange.getResponseBody().write(path.equals("/v1/backup") ? wholeBackup()
           : "{\"parts\":[{\"name\":\"files\",\"hasData\":true}]}".getBytes(StandardCharsets.UTF_8));

@@ -67,7 +67,6 @@ class BackupRestoreTest {
       exchange.getResponseBody().write(bytesOf(answer));
       exchange.close();
     });
-    node.createContext("/v1/backup/parts", exchange -> ScriptedNode.refuse(exchange, 404)); // as a node of 1.0.0
     node.start();
   }
 
@@ -81,7 +80,8 @@ class BackupRestoreTest {
     finishTheTree();
 
     assertThat(restore()).as(cli.err()).isZero();
-    assertThat(requests).containsExactly(UNFINISHED, "GET " + IMPORT, CONTINUE, "POST /v1/restore/7/finish");
+    assertThat(requests).containsExactly(UNFINISHED, "GET /v1/backup/parts", "GET " + IMPORT, CONTINUE,
+        "POST /v1/restore/7/finish", "POST /v1/restore/open");
   }
 
   @Test
@@ -91,7 +91,7 @@ class BackupRestoreTest {
 
     assertThat(restore()).isEqualTo(1);
     assertThat(cli.err()).contains("tree is in use", "stop its clients");
-    assertThat(requests).containsExactly(UNFINISHED, "GET " + IMPORT, CONTINUE);
+    assertThat(requests).containsExactly(UNFINISHED, "GET /v1/backup/parts", "GET " + IMPORT, CONTINUE);
   }
 
   @Test

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code check}, and what {@code status} shows of it, with a fake node. */
 class CheckReplicasCommandTest {
-  private static final String NO_CHECKS = "200 {'checks':[]}";
   private static final String NO_ROUTE = ScriptedNode.refusal(404);
 
   private final CapturedCommandLine flotilla = new CapturedCommandLine();
@@ -18,7 +17,7 @@ class CheckReplicasCommandTest {
 
   @Test
   void aCheckIsFollowedAtItsLatestIndexThroughAnOutage() {
-    assertThat(node.run(flotilla, "check g1 --json", NO_CHECKS, "202 {'index':7}", ScriptedNode.refusal(503), ScriptedNode.refusal(503),
+    assertThat(node.run(flotilla, "check g1 --json", "202 {'index':7}", ScriptedNode.refusal(503), ScriptedNode.refusal(503),
         "202 {'index':9}", "200 " + verdict("g1", "equal"))).isZero();
 
     assertThat(node.requests).containsOnlyOnce("POST /v1/groups/g1/check")
@@ -31,18 +30,15 @@ class CheckReplicasCommandTest {
   void allGroupsAreCheckedAndAllMustBeEqual(String outcome, int status, String line) {
     String first = (outcome.equals("failed") ? "409 {'detail':'d','check':%s}" : "200 %s").formatted(verdict("g1", outcome));
 
-    assertThat(node.run(flotilla, "check", NO_CHECKS, "200 {'groups':['g1','meta']}", first, "200 " + verdict("meta", "equal")))
+    assertThat(node.run(flotilla, "check", "200 {'groups':['g1','meta']}", first, "200 " + verdict("meta", "equal")))
         .isEqualTo(status);
     assertThat(flotilla.out().lines()).containsExactly(line, "meta: why.");
   }
 
   @Test
-  void anUnknownGroupIsNotTakenForAnOlderNode() {
-    assertThat(node.run(flotilla, "check g9", NO_CHECKS, "404 {'detail':'group g9 does not exist'}")).isOne();
+  void anUnknownGroupIsNamed() {
+    assertThat(node.run(flotilla, "check g9", "404 {'detail':'group g9 does not exist'}")).isOne();
     assertThat(flotilla.err().lines()).containsExactly("group g9 does not exist");
-
-    assertThat(node.run(flotilla, "check g9", NO_ROUTE)).isOne();
-    assertThat(flotilla.err()).contains("run an older version");
   }
 
   @ParameterizedTest
@@ -58,7 +54,7 @@ class CheckReplicasCommandTest {
   }
 
   @Test
-  void statusWorksWithAnOlderNode() {
+  void statusWorksIfTheNodeRefusesTheDetails() {
     assertThat(node.run(flotilla, "status", cluster("", "'n1'"), NO_ROUTE, NO_ROUTE, NO_ROUTE)).isZero();
   }
 

@@ -47,13 +47,6 @@ class KvRangeCommandsTest {
     assertThat(flotilla.err()).contains("no permission", "at least 1,000 keys", "The same command continues it");
   }
 
-  @Test
-  void anOlderNodeIsNamedAsTheCause() {
-    assertThat(run("kv delete --prefix a", "405 {'detail':'method DELETE'}")).isEqualTo(1);
-
-    assertThat(flotilla.err()).contains("older version").doesNotContain("has stopped");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"", " --prefix=", " --start a", " --end a", " --start= --end z", " --prefix a --end=",
       " k --prefix a", " k --start a", " --prefix a --if-version 1"})

@@ -45,21 +45,8 @@ class RedirectsTest {
   }
 
   @Test
-  void aReadIsFollowedAndOnlyItsEndpointGetsTheToken(@TempDir Path folder) throws IOException {
-    String node = serve(200, _ -> "");
-    String proxy = serve(302, target -> credentials.size() == 1 ? target : "http://" + node + target);
-    Path token = Files.writeString(folder.resolve("token"), "secret");
-
-    int status = flotilla.run("kv", "get", "a//b c", "--endpoint", "http://" + proxy, "--token-file", token.toString());
-
-    assertThat(status).as(flotilla.err()).isZero();
-    assertThat(credentials).containsExactly("Bearer secret", "Bearer secret", null);
-  }
-
-  @Test
-  void aLocalTokenPassesTheOtherEndpointsAndIsNotRedirected(@TempDir Path data) throws IOException {
-    String last = serve(200, _ -> "");
-    String own = serve(302, target -> "http://" + last + target);
+  void aLocalTokenPassesTheOtherEndpoints(@TempDir Path data) throws IOException {
+    String own = serve(200, _ -> "");
     String other = serve(401, _ -> "");
     Files.writeString(data.resolve(LocalToken.FILE), "secret");
     Files.writeString(data.resolve(LocalToken.ADDRESS_FILE), ProcessHandle.current().pid() + " " + own.replace(':', ' ') + "\n");
@@ -67,13 +54,12 @@ class RedirectsTest {
     int status = flotilla.run("kv", "get", "a", "--endpoint", "http://" + other + ",http://" + own, "--data", data.toString());
 
     assertThat(status).as(flotilla.err()).isZero();
-    assertThat(credentials).containsExactly(null, "Bearer secret", null);
+    assertThat(credentials).containsExactly(null, "Bearer secret");
   }
 
   @ParameterizedTest
-  @CsvSource({"get a, http://NODE/login", "get a, http://NODE/v1/kv/a?login", "get a, https://NODETARGET",
-      "get a, http://NODE/not a URL", "get a, http://127.0.0.1:99999TARGET", "get a, TARGET", "put a x, http://NODETARGET"})
-  void anyOtherRedirectIsNamedInTheError(String command, String pattern) throws IOException {
+  @CsvSource({"get a, http://NODE/login", "get a, http://NODETARGET", "put a x, http://NODETARGET"})
+  void aRedirectIsNotFollowedButNamedInTheError(String command, String pattern) throws IOException {
     String location = pattern.replace("NODE", serve(200, _ -> ""));
     String proxy = serve(307, target -> location.replace("TARGET", target));
 

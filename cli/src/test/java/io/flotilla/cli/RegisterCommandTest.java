@@ -32,12 +32,6 @@ class RegisterCommandTest {
   }
 
   @Test
-  void anOlderNodeIsNamedAsTheCause() {
-    assertThat(node.run(flotilla, "register put a x", ScriptedNode.refusal(404))).isEqualTo(1);
-    assertThat(flotilla.err()).contains("older version");
-  }
-
-  @Test
   void eachNameIsOneLineWithoutControlCharacters() {
     assertThat(node.run(flotilla, "register list", "200 {'names':['a\\nb','\\u001b[2J']}")).isZero();
     assertThat(flotilla.out()).hasLineCount(2).doesNotContain("\u001b");

@@ -13,37 +13,10 @@ class StopCommandsTest {
   @AutoClose
   private final ScriptedNode node = new ScriptedNode();
 
-  @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      up          | ``   | up          | 'g1' | ``
-      up          | 'g1' | up          | 'g1' | n1 is needed for writes to g1.
-      up          | ``   | unreachable | 'g2' | n1 must not stop while n2 is down.
-      up          | ``   | unreachable | ``   | ``
-      unreachable | ``   | unreachable | 'g2' | ``
-      """)
-  void anOlderNodeMayStopUnlessItIsNeededOrAnotherIsDown(String ownState, String neededBy, String otherState, String otherGroups, String obstacle) {
-    String cluster = "200 {'nodes':[{'id':'n1','state':'%s','groups':['g1'],'neededBy':[%s]},{'id':'n2','state':'%s','groups':[%s]}]}"
-        .formatted(ownState, neededBy, otherState, otherGroups);
-
-    assertThat(node.run(flotilla, "nodes ok-to-stop n1", cluster)).isEqualTo(obstacle.isEmpty() ? 0 : 3);
-    assertThat(flotilla.err().strip()).isEqualTo(obstacle);
-  }
-
   @Test
   void aMisspelledNodeGetsNoPermission() {
     assertThat(node.run(flotilla, "nodes ok-to-stop N1", "200 {'nodes':[{'id':'n1'},{'id':'n2'}]}")).isOne();
     assertThat(flotilla.err()).contains("'N1'", "[n1, n2]");
-  }
-
-  @Test
-  void aFullDiskCountsAlthoughAnOlderNodeLeavesItOut() {
-    String cluster = """
-        200 {'nodes':[{'id':'n1','state':'up','groups':['g1']},{'id':'n2','state':'up','groups':['g1']},
-          {'id':'n3','state':'up','groups':['g1'],'conditions':[{'kind':'full_disk','text':'the disk is full'}]}]}""";
-
-    assertThat(node.run(flotilla, "nodes ok-to-stop n2", cluster)).isEqualTo(3);
-    assertThat(node.run(flotilla, "nodes ok-to-stop n3", cluster)).isZero();
-    assertThat(flotilla.err().lines()).containsExactly("n2 must not stop while n3 reports that the disk is full.");
   }
 
   @Test
@@ -74,12 +47,6 @@ class StopCommandsTest {
 
     assertThat(node.run(flotilla, "nodes prepare-stop n1", notYet, notYet, "200 {'okToStop':true}")).isZero();
     assertThat(flotilla.err()).contains("this is n2", "20 s");
-  }
-
-  @Test
-  void anOlderNodeCannotPrepareItsStop() {
-    assertThat(node.run(flotilla, "nodes prepare-stop n1", ScriptedNode.refusal(404))).isOne();
-    assertThat(flotilla.err()).contains("run an older version");
   }
 
   @ParameterizedTest

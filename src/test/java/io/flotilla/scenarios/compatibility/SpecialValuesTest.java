@@ -36,7 +36,7 @@ class SpecialValuesTest {
     List<String> ofForeignTexts =
         List.of("Fields", "StoreRefusal", "Replay", "ChildAttempt", "StandardStreams", "NativeLibrary", "RocksOptions");
     assertThat(classesWith("([dD]etail|[mM]essage|reason|problem|refusal)(\\(\\)|\"\\))?" + SEARCH + "[\"A-Z]|" + SEARCH + "KnownTexts"))
-        .filteredOn(name -> !ofForeignTexts.contains(name)).containsExactlyInAnyOrder("KnownTexts", "NotReady", "Answer");
+        .filteredOn(name -> !ofForeignTexts.contains(name)).containsExactlyInAnyOrder("KnownTexts");
   }
 
   @Test

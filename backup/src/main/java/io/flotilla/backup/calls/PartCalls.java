@@ -2,11 +2,9 @@ package io.flotilla.backup.calls;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.files.namespace.Piece;
-import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** The calls about a backup's file, its parts and the pieces of its objects. Thread-safe. */
@@ -22,12 +20,7 @@ public interface PartCalls {
     void close();
   }
 
-  static CommandFailedException needsLevel(String what) {
-    return new CommandFailedException(what + " needs a cluster at level 3; see 'flotilla upgrade'");
-  }
-
-  /** Empty below level 3, where backups have no parts. */
-  Optional<Cluster> cluster() throws IOException;
+  Cluster cluster() throws IOException;
 
   /** The file of a new backup, which replaces an unfinished one with this id. If the backup fails, the stream breaks off. */
   InputStream download(String id, BackupChoice choice) throws IOException;

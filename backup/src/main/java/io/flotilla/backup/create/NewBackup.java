@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -38,7 +39,7 @@ public final class NewBackup {
   private final PartCalls calls;
   private final Options options;
   private final CommandContext context;
-  private final Optional<PartCalls.Cluster> cluster;
+  private final PartCalls.Cluster cluster;
   private final String id;
 
   /** Asks the cluster for its parts. */
@@ -48,14 +49,11 @@ public final class NewBackup {
     this.context = context;
     cluster = calls.cluster();
     id = new UUID(context.randomLong(), context.randomLong()).toString();
-    Parts.requireKnown(options.without, cluster.map(found -> found.hasData().keySet()).orElse(Set.of()));
-    if (cluster.isEmpty() && options.withSecrets) {
-      throw PartCalls.needsLevel("--with-secrets");
-    }
+    Parts.requireKnown(options.without, cluster.hasData().keySet());
   }
 
   public boolean hasFileStore() {
-    return cluster.isPresent() && cluster.get().hasData().containsKey(Parts.FILES);
+    return cluster.hasData().containsKey(Parts.FILES);
   }
 
   public Contents intoFile(Path file, Encryption encryption) throws IOException {
@@ -85,21 +83,20 @@ public final class NewBackup {
   /** With {@code copiesAll}, it uses no pack that is already there. */
   public Created intoRepository(Repository repository, boolean copiesAll, int packBytes, PlaceCheck check)
       throws IOException, InterruptedException {
-    String clusterId = cluster.orElseThrow(() -> PartCalls.needsLevel("a repository")).id();
     try (PartCalls.Pin _ = hasFileStore() && saves(Parts.FILES, true) ? calls.keepPin(id) : () -> { }) {
-      return new RepositoryCreate(repository, downloadFor(true), copiesAll, packBytes, context).run(clusterId, check);
+      return new RepositoryCreate(repository, downloadFor(true), copiesAll, packBytes, context).run(cluster.id(), check);
     }
   }
 
   private Download downloadFor(boolean hasRepository) {
     boolean keysOnly = options.keysOnly || options.without.stream().anyMatch(Parts::isOfApplication);
-    Optional<List<String>> parts = cluster.map(PartCalls.Cluster::hasData).map(hasData ->
-        hasData.keySet().stream().filter(part -> hasData.get(part) && saves(part, hasRepository)).toList());
+    Map<String, Boolean> hasData = cluster.hasData();
+    List<String> parts = hasData.keySet().stream().filter(part -> hasData.get(part) && saves(part, hasRepository)).toList();
     if (hasFileStore() && !hasRepository && !options.without.contains(Parts.FILES)) {
       throw new CommandFailedException("a single file cannot hold the objects of the file store, so no backup was made. "
           + "Name a repository: a folder, with a final slash, or s3://BUCKET/FOLDER. To save only the rest, add --without files");
     }
-    return new Download(calls, id, new BackupChoice(keysOnly, options.without, parts), context);
+    return new Download(calls, id, new BackupChoice(keysOnly, options.without, Optional.of(parts)), context);
   }
 
   private boolean saves(String part, boolean hasRepository) {
@@ -114,9 +111,6 @@ public final class NewBackup {
   public void announce(Contents contents) throws IOException {
     BackupHeader header = contents.summary().header();
     Parts.sayWhatIsLacking(header, context);
-    if (cluster.isEmpty()) {
-      return;
-    }
     if (!header.isComplete()) {
       context.say("It does not count as a complete backup, so it does not silence the alert.");
     }

@@ -42,7 +42,7 @@ public record ClusterRestore(ClusterCalls calls, VerifiedBackup backup, CommandC
     Contents contents = backup.contents();
     Parts.sayWhatIsLacking(backup.header(), context);
     requireNoOtherRestore();
-    Optional<PartCalls.Cluster> cluster = calls.parts().cluster();
+    PartCalls.Cluster cluster = calls.parts().cluster();
     KeyLoader keys = new KeyLoader(calls.keys(), backup, context);
     FileLoader files = new FileLoader(calls.parts(), cluster, backup, context);
     List<PartLoader> parts = new ArrayList<>();
@@ -56,9 +56,7 @@ public record ClusterRestore(ClusterCalls calls, VerifiedBackup backup, CommandC
     for (String part : contents.parts()) {
       parts.add(part.equals(Parts.FILES) ? files : new RecordLoader(part, calls.parts(), cluster, backup, context));
     }
-    if (cluster.isPresent()) {
-      parts.add(new Opening(calls.parts()));
-    }
+    parts.add(new Opening(calls.parts()));
     Restoring.run(parts);
     return new Restored(contents, keys.revision(), files.lostVersions());
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class FileLoader extends RecordLoader {
   private long lostVersions;
 
-  FileLoader(PartCalls calls, Optional<PartCalls.Cluster> cluster, VerifiedBackup backup, CommandContext context) {
+  FileLoader(PartCalls calls, PartCalls.Cluster cluster, VerifiedBackup backup, CommandContext context) {
     super(Parts.FILES, calls, cluster, backup, context);
   }
 

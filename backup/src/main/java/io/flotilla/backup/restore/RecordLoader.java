@@ -23,9 +23,9 @@ sealed class RecordLoader implements PartLoader permits FileLoader {
   final CommandContext context;
 
   private final String part;
-  private final Optional<PartCalls.Cluster> cluster;
+  private final PartCalls.Cluster cluster;
 
-  RecordLoader(String part, PartCalls calls, Optional<PartCalls.Cluster> cluster, VerifiedBackup backup, CommandContext context) {
+  RecordLoader(String part, PartCalls calls, PartCalls.Cluster cluster, VerifiedBackup backup, CommandContext context) {
     this.part = part;
     this.calls = calls;
     this.cluster = cluster;
@@ -36,10 +36,7 @@ sealed class RecordLoader implements PartLoader permits FileLoader {
   @Override
   public void check() throws IOException {
     try {
-      if (cluster.isEmpty()) {
-        throw refusal("which needs a cluster at level 3: finish its upgrade");
-      }
-      requireRoom(cluster.get().hasData().containsKey(part));
+      requireRoom(cluster.hasData().containsKey(part));
     } catch (CommandFailedException refused) {
       throw new CommandFailedException("%s, or leave that part out with --without %s. Nothing was changed"
           .formatted(refused.getMessage(), part), refused);

@@ -38,7 +38,7 @@ public final class SingleBucket {
         backup.packs().orElseThrow(() -> new CommandFailedException("--bucket needs a repository, not a file"));
     count(bucket);
     backup.requireFiles(false, context);
-    if (!cluster.cluster().orElseThrow(() -> PartCalls.needsLevel("--bucket")).hasData().containsKey(Parts.FILES)) {
+    if (!cluster.cluster().hasData().containsKey(Parts.FILES)) {
       throw new CommandFailedException("the cluster has no file store; start it with --files");
     }
     try (BucketRestore restore =

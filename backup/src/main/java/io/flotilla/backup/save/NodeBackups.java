@@ -81,7 +81,7 @@ public final class NodeBackups {
     List<String> lacking = parts.groupIds().get().stream().filter(id -> GroupKinds.isOfService(id) && !saved.contains(id)).toList();
     if (!lacking.isEmpty()) {
       throw PartRefusal.lasting(("this backup cannot contain the state of %s; to save the keys and users without "
-          + "it, add --keys-only, or keys-only=true in a URL. From level 3 on, parts=all saves it")
+          + "it, add --keys-only, or keys-only=true in a URL. With parts=all, it is saved too")
           .formatted(String.join(", ", lacking)));
     }
   }
@@ -102,11 +102,7 @@ public final class NodeBackups {
   }
 
   private BackupHeader headerOf(Plan plan) {
-    Origin origin = node.origin.get();
-    // Release 1.0.0 cannot read the field 'lacks'. It asks for no parts, and cannot read an origin either.
-    boolean mayNameLacks = plan.choice.parts().isPresent() || !origin.equals(Origin.UNKNOWN);
-    return new BackupHeader(node.clock.instant(), node.version, 0).withOrigin(origin)
-        .withLacks(mayNameLacks ? lacksOf(plan) : List.of());
+    return new BackupHeader(node.clock.instant(), node.version, 0).withOrigin(node.origin.get()).withLacks(lacksOf(plan));
   }
 
   private PartSaver newTreeSaver() {

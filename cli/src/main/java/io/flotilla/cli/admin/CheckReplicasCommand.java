@@ -48,8 +48,6 @@ public final class CheckReplicasCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Endpoints nodes = endpoints.open(ANSWER_LIMIT);
-    // This selects a node that has the routes. The check's own 404 can also mean that the group does not exist.
-    Endpoints.ok(nodes.sendToNewer(Request.get(AdminRequests.path("checks"))));
     Retries retries = new Retries(nodes, Retries.USUAL_LIMIT, spec.commandLine().getErr());
     boolean areAllEqual = true;
     for (String groupId : group.isPresent() ? List.of(group.get()) : allGroups(retries)) {

@@ -44,7 +44,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     if (session.path("anonymous").asBoolean() && session.path("admin").asBoolean()) {
       return cluster.answeringNode().resolve("/"); // An insecure node needs no login.
     }
-    JsonNode link = Endpoints.ok(cluster.sendToNewer(Request.of("POST", AdminRequests.path("session", "links"))));
+    JsonNode link = Endpoints.ok(cluster.send(Request.of("POST", AdminRequests.path("session", "links"))));
     spec.commandLine().getErr().printf("This link logs one browser in, within %d minutes:%n",
         Duration.ofMillis(link.path("ttlMillis").asLong()).toMinutes()).flush();
     return cluster.answeringNode().resolve("/#login?token=" + Endpoints.encode(link.path("token").asString()));

@@ -56,7 +56,7 @@ final class PrepareStopCommand implements Callable<Integer> {
     for (boolean isFirst = true; true; isFirst = false) {
       String problem;
       try {
-        Endpoints.Answer answer = cluster.askNewer(request);
+        Endpoints.Answer answer = cluster.askBriefly(request);
         if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR || System.nanoTime() - endNanos >= 0) {
           return Endpoints.ok(answer);
         }

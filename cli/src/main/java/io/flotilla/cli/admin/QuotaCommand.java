@@ -96,7 +96,7 @@ public final class QuotaCommand {
   }
 
   private static JsonNode read(AdminRequests cluster) throws IOException {
-    return Endpoints.ok(cluster.readFromNewer(path("quotas")));
+    return cluster.send(Request.get(path("quotas")));
   }
 
   private static JsonNode change(AdminRequests cluster, Request request) throws IOException {

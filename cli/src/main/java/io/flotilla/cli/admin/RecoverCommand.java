@@ -115,11 +115,11 @@ public final class RecoverCommand implements Callable<Integer> {
   private JsonNode recover() throws IOException {
     Request request = Request.json("POST", AdminRequests.path("cluster", "recover"), Map.of("lost", lost));
     Set<String> recovered = new TreeSet<>();
-    Endpoints.Answer answer = cluster.sendToNewer(request);
+    Endpoints.Answer answer = cluster.ask(request);
     while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
       recovered.addAll(groups(answer.json(), "recovering"));
       cluster.sayProgress(answer.json().path("detail").asString());
-      answer = cluster.sendToNewer(request);
+      answer = cluster.ask(request);
     }
     ObjectNode result = (ObjectNode) Endpoints.ok(answer);
     recovered.addAll(groups(result, "recovered"));

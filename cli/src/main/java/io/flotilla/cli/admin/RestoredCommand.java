@@ -76,7 +76,7 @@ public final class RestoredCommand implements Callable<Integer> {
   }
 
   private void raisePart(String name) throws IOException {
-    Endpoints.ok(cluster.sendToNewer(Request.of("POST", path("restore", "raise") + "?name=" + name)));
+    Endpoints.ok(cluster.ask(Request.of("POST", path("restore", "raise") + "?name=" + name)));
   }
 
   private void raiseRevisionOfEtcd() throws IOException {

@@ -60,7 +60,7 @@ public final class TopCommand implements Callable<Integer> {
           "--limit = %d: must be from 1 to %d".formatted(limit, TopProtocol.MAX_ROWS));
     }
     String query = "?by=" + by.label() + "&limit=" + limit + port.map(only -> "&port=" + only.label()).orElse("");
-    JsonNode top = Endpoints.ok(cluster.readFromNewer(AdminRequests.path("top") + query));
+    JsonNode top = cluster.send(Endpoints.Request.get(AdminRequests.path("top") + query));
     cluster.print(top, textOf(top));
     return 0;
   }

@@ -60,7 +60,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       return 0;
     }
     if (folders.isEmpty() && (local.isEmpty() || isRunning(local.get()))) {
-      JsonNode status = Endpoints.ok(cluster.sendToNewer(Request.get(PATH)));
+      JsonNode status = Endpoints.ok(cluster.ask(Request.get(PATH)));
       cluster.print(status, describe(status));
       return 0;
     }
@@ -77,15 +77,15 @@ public final class UpgradeCommand implements Callable<Integer> {
     if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
       throw new ParameterException(spec.commandLine(), "options must follow 'finish'"); // Otherwise another cluster could be raised.
     }
-    olderAnsweringNode(Endpoints.ok(requests.sendToNewer(Request.get(PATH)))).ifPresent(obstacle -> {
+    olderAnsweringNode(Endpoints.ok(requests.ask(Request.get(PATH)))).ifPresent(obstacle -> {
       throw new CommandFailedException(obstacle);
     });
     Request finish = Request.json("POST", PATH, Map.of());
-    Endpoints.Answer answer = requests.sendToNewer(finish);
+    Endpoints.Answer answer = requests.ask(finish);
     while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
       requests.sayProgress(answer.json().path("detail").asString());
       Pause.of(LOOK_AGAIN);
-      answer = requests.sendToNewer(finish);
+      answer = requests.ask(finish);
     }
     JsonNode finished = Endpoints.ok(answer);
     requests.print(finished, "The cluster is at level %s.".formatted(finished.path("level")));

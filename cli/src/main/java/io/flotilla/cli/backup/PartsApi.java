@@ -14,12 +14,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -40,15 +38,11 @@ final class PartsApi implements PartCalls {
   }
 
   @Override
-  public Optional<Cluster> cluster() throws IOException {
-    Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/backup/parts"));
-    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.status() == HttpURLConnection.HTTP_CONFLICT) {
-      return Optional.empty();
-    }
-    JsonNode json = Endpoints.ok(answer);
+  public Cluster cluster() throws IOException {
+    JsonNode json = Endpoints.ok(nodes.send(Endpoints.Request.get("/v1/backup/parts")));
     SortedMap<String, Boolean> parts = new TreeMap<>();
     json.path("parts").forEach(part -> parts.put(part.path("name").asString(), part.path("hasData").asBoolean()));
-    return Optional.of(new Cluster(json.path("cluster").asString(), parts));
+    return new Cluster(json.path("cluster").asString(), parts);
   }
 
   @Override
@@ -57,19 +51,7 @@ final class PartsApi implements PartCalls {
         + (choice.without().contains(Parts.TREE) ? "&without-tree=true" : "")
         + (choice.without().contains(Parts.ETCD) ? "&without-etcd=true" : "")
         + choice.parts().map(parts -> "&parts=" + String.join(",", parts)).orElse("");
-    return endpoints.download(Endpoints.Request.get("/v1/backup?" + query), headers -> {
-      if (choice.parts().isEmpty()) { // With parts, the command has chosen what is left out.
-        throwUnlessExcluded(headers.getOrDefault("flotilla-left-out", ""), choice);
-      }
-    });
-  }
-
-  private static void throwUnlessExcluded(String leftOut, BackupChoice choice) {
-    List<String> lacks = Stream.of(Parts.FILES, Parts.REGISTERS).filter(leftOut::contains).toList();
-    if (!choice.without().containsAll(lacks)) {
-      throw new CommandFailedException(("below level 3, a backup cannot hold %s, so none was made. Run 'flotilla upgrade finish'. "
-          + "To save only the rest, add --without %s").formatted(Parts.describe(lacks), String.join(",", lacks)));
-    }
+    return endpoints.download(Endpoints.Request.get("/v1/backup?" + query));
   }
 
   @Override
@@ -77,24 +59,11 @@ final class PartsApi implements PartCalls {
     return new RenewedPin(endpoints, id);
   }
 
-  /** An older node answers 400 to the field {@code lacks}, and a cluster at level 3 answers 409. */
   @Override
   public void noteBackup(BackupHeader header) throws IOException {
     String time = header.time().toString();
-    if (!header.lacks().isEmpty()) {
-      Endpoints.Answer answer = putState(Map.of("lastBackup", time, "lacks", header.lacks()));
-      if (answer.status() != HttpURLConnection.HTTP_BAD_REQUEST && answer.status() != HttpURLConnection.HTTP_CONFLICT) {
-        Endpoints.ok(answer);
-        return;
-      }
-    }
-    if (header.isComplete()) {
-      Endpoints.ok(putState(Map.of("lastBackup", time)));
-    }
-  }
-
-  private Endpoints.Answer putState(Map<String, Object> body) throws IOException {
-    return nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", body));
+    Map<String, Object> state = header.lacks().isEmpty() ? Map.of("lastBackup", time) : Map.of("lastBackup", time, "lacks", header.lacks());
+    Endpoints.ok(nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", state)));
   }
 
   @Override

@@ -25,7 +25,7 @@ final class RenewedPin implements PartCalls.Pin {
   }
 
   private Duration renew() throws IOException {
-    JsonNode pin = Endpoints.ok(nodes.sendToNewer(Endpoints.Request.of("PUT", path)));
+    JsonNode pin = Endpoints.ok(nodes.send(Endpoints.Request.of("PUT", path)));
     return Duration.ofMillis(pin.path("lifetimeMillis").asLong()).dividedBy(RENEWALS_PER_LIFETIME);
   }
 
@@ -33,7 +33,7 @@ final class RenewedPin implements PartCalls.Pin {
   public void close() {
     heartbeat.close();
     try {
-      var _ = nodes.sendToNewer(Endpoints.Request.of("DELETE", path));
+      var _ = nodes.send(Endpoints.Request.of("DELETE", path));
     } catch (IOException | CommandFailedException _) {
       // The pin ends by itself.
     }

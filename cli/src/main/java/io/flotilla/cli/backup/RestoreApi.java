@@ -6,7 +6,6 @@ import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
-import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -68,10 +67,6 @@ final class RestoreApi implements KeyCalls {
   }
 
   private JsonNode send(Request request) throws IOException {
-    Endpoints.Answer answer = nodes.send(request);
-    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-      throw new CommandFailedException("the node runs an older version; start the new cluster with this version");
-    }
-    return Endpoints.ok(answer);
+    return Endpoints.ok(nodes.send(request));
   }
 }

@@ -65,22 +65,12 @@ public final class AdminRequests {
     return endpoints.localFolder();
   }
 
-  /** Sends a request whose route the nodes of an older version lack. */
-  public Endpoints.Answer sendToNewer(Request request) throws IOException {
-    return endpoints.open(ANSWER_LIMIT).sendToNewer(request);
+  /** Sends a request that a node answers soon, and whose refusal may be no failure. */
+  public Endpoints.Answer askBriefly(Request request) throws IOException {
+    return endpoints.open().send(request);
   }
 
-  /** The same for a read that a node answers soon. After {@code --timeout}, the next node is tried. */
-  public Endpoints.Answer readFromNewer(String target) throws IOException {
-    return askNewer(Request.get(target));
-  }
-
-  /** The same for any request that is safe to repeat. */
-  public Endpoints.Answer askNewer(Request request) throws IOException {
-    return endpoints.open().sendToNewer(request);
-  }
-
-  /** Sends a request whose refusal may be no failure. */
+  /** The same for a request that may take a node up to a minute. */
   public Endpoints.Answer ask(Request request) throws IOException {
     return endpoints.open(ANSWER_LIMIT).send(request);
   }
@@ -128,7 +118,7 @@ public final class AdminRequests {
     Set<String> failures = new LinkedHashSet<>();
     for (Endpoints node : endpoints.open().each()) {
       try {
-        JsonNode result = Endpoints.ok(node.sendToNewer(request));
+        JsonNode result = Endpoints.ok(node.send(request));
         print(result, textOf.apply(result));
       } catch (IOException | CommandFailedException failure) {
         failures.add(failure.getMessage());

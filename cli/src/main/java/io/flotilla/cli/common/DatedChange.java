@@ -1,5 +1,6 @@
 package io.flotilla.cli.common;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.text.KnownTexts;
@@ -23,11 +24,10 @@ public final class DatedChange {
   }
 
   private void read() throws IOException {
-    Answer answer = nodes.send(Request.get(statePath));
-    state = answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? MissingNode.getInstance() : Endpoints.ok(answer);
+    state = Endpoints.ok(nodes.send(Request.get(statePath)));
   }
 
-  /** What was read. A node of an older version gives no number, and no registry at all. */
+  /** What was read. */
   public JsonNode state() {
     return state;
   }
@@ -49,9 +49,7 @@ public final class DatedChange {
   /** Sends the change with the same number as before. */
   Answer repeat(Request change) throws IOException {
     Map<String, String> headers = new HashMap<>(change.headers());
-    if (state.has("number")) {
-      headers.put("Flotilla-As-Of", state.path("number").asString());
-    }
+    headers.put("Flotilla-As-Of", state.path("number").asString());
     return nodes.send(new Request(change.method(), change.path(), headers, change.body()));
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.cli.common;
 import static io.flotilla.cli.common.Json.JSON;
 
 import io.flotilla.node.LocalToken;
+import io.flotilla.text.Printable;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Pause;
 import java.io.IOException;
@@ -120,7 +121,17 @@ public final class Endpoints {
         return ("the node needs a valid credential: set %s, or use --token-file, --cert or the node's --data. "
             + "An administrator's token is in the file %s in the node's data folder").formatted(Tokens.VARIABLE, LocalToken.FILE);
       }
-      return Problem.text(body).orElse("status " + status);
+      return lacksRoute() ? "the node runs an older version; upgrade it first" : Problem.text(body).orElse("status " + status);
+    }
+
+    private boolean lacksRoute() {
+      return Problem.read(body).filter(problem -> problem.path("missing").asString().equals("route")).isPresent();
+    }
+
+    /** The status for an error message, with the location of a redirect. */
+    private String describeStatus() {
+      boolean isRedirect = status / 100 == 3 && headers.containsKey("location");
+      return "status " + status + (isRedirect ? ", a redirect to " + Printable.line(headers.get("location")) : "");
     }
   }
 
@@ -155,10 +166,6 @@ public final class Endpoints {
 
   /** What follows when a request has reached a node, but no response comes. */
   private enum AfterLoss { TRY_NEXT_NODE, FAIL }
-
-  private interface Sending {
-    Answer send() throws IOException;
-  }
 
   private final List<URI> nodes;
   private final List<NodeAddresses> addresses;
@@ -267,17 +274,11 @@ public final class Endpoints {
    * @throws CommandFailedException the response reports a problem
    */
   public InputStream download(Request request) throws IOException {
-    return download(request, _ -> { });
-  }
-
-  /** The same. {@code onHeaders} gets the headers of a successful response, by their names in lower case. */
-  public InputStream download(Request request, Consumer<Map<String, String>> onHeaders) throws IOException {
     AtomicReference<InputStream> body = new AtomicReference<>();
-    Answer answer = skippingOlder(() -> send(request, Optional.of(body::set), AfterLoss.TRY_NEXT_NODE));
+    Answer answer = send(request, Optional.of(body::set), AfterLoss.TRY_NEXT_NODE);
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
     }
-    onHeaders.accept(answer.headers());
     return body.get();
   }
 
@@ -325,7 +326,7 @@ public final class Endpoints {
         return Optional.empty();
       }
       try {
-        Answer answer = afterRedirects(node, exchange(connection, request, reader));
+        Answer answer = exchange(connection, request, reader);
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED && token.isEmpty() && hasTokenForAnother(node)) {
           return Optional.empty();
         }
@@ -352,26 +353,6 @@ public final class Endpoints {
       return false;
     }
 
-    /** The token is dropped at the first redirect to another server. */
-    private Answer afterRedirects(URI node, Answer firstAnswer) throws IOException {
-      Answer answer = firstAnswer;
-      URI url = node.resolve(request.path());
-      boolean sendsToken = true;
-      for (int hop = 0; hop < Redirects.MAX_HOPS && !request.isChange(); hop++) {
-        Optional<URI> target = Redirects.target(url, answer);
-        if (target.isEmpty()) {
-          break;
-        }
-        url = target.get();
-        sendsToken &= Redirects.isSameServer(node, url);
-        NodeAddresses host = new NodeAddresses(url, trusted);
-        HttpURLConnection connection = host.open(Optional.empty(), request.path());
-        prepare(connection, sendsToken ? tokens.tokenFor(host.serverAt(Optional.empty())) : Optional.empty(), request);
-        answer = exchange(connection, request, reader);
-      }
-      return answer;
-    }
-
     private boolean maybeConnect(URI node, HttpURLConnection connection) {
       try {
         connection.connect();
@@ -389,7 +370,7 @@ public final class Endpoints {
     private Optional<Answer> onAnswer(Answer answer) throws IOException {
       boolean isFromProxy = Outcomes.isFromProxy(answer);
       if (isFromProxy && (request.isChange() || answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR)) {
-        throw new IOException(Redirects.describe(answer) + ", not from Flotilla but probably from a proxy");
+        throw new IOException(answer.describeStatus() + ", not from Flotilla but probably from a proxy");
       }
       if (isFromProxy || answer.status() == SERVICE_UNAVAILABLE) {
         unavailable = Optional.of(answer);
@@ -411,25 +392,9 @@ public final class Endpoints {
     return hasLostChange;
   }
 
-  /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */
-  public Answer sendToNewer(Request request) throws IOException {
-    return skippingOlder(() -> send(request));
-  }
-
-  /** Like {@link #sendToNewer}, but tries the next node only if the change has certainly not been applied. */
+  /** Like {@link #send}, but tries the next node only if the change has certainly not been applied. */
   public Answer sendAtMostOnce(Request request) throws IOException {
-    return skippingOlder(() -> send(request, Optional.empty(), AfterLoss.FAIL));
-  }
-
-  private Answer skippingOlder(Sending sending) throws IOException {
-    for (int skipped = 0; skipped < nodes.size(); skipped++) {
-      Answer answer = sending.send();
-      if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-        return answer;
-      }
-      first = (first + 1) % nodes.size();
-    }
-    throw new CommandFailedException("the reachable nodes run an older version; restart one after another with this version");
+    return send(request, Optional.empty(), AfterLoss.FAIL);
   }
 
   private boolean mayAskAgain(int attempt, long deadline) {

@@ -54,7 +54,8 @@ final class NodeAddresses {
     if (!isDirect()) {
       return Optional.empty();
     }
-    int port = Redirects.portOf(node);
+    int standardPort = node.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+    int port = node.getPort() < 0 ? standardPort : node.getPort();
     InetSocketAddress server = address.map(chosen -> new InetSocketAddress(chosen, port))
         .orElseGet(() -> new InetSocketAddress(node.getHost(), port));
     return server.isUnresolved() ? Optional.empty() : Optional.of(server);

@@ -69,7 +69,7 @@ public final class Tables {
     return table;
   }
 
-  /** A number of bytes as one cell. An older node does not send each size. */
+  /** A number of bytes as one cell. A node that does not respond has no sizes. */
   public static String size(JsonNode bytes) {
     return bytes.isNumber() ? Quantities.bytes(bytes.asLong()) : "?";
   }

@@ -42,7 +42,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Endpoints nodes = endpoints.open(ANSWER_LIMIT);
     Retries retries = new Retries(nodes, Retries.USUAL_LIMIT, spec.commandLine().getErr());
-    JsonNode first = Endpoints.ok(nodes.sendToNewer(Request.of("POST", "/v1/files/check")));
+    JsonNode first = Endpoints.ok(nodes.send(Request.of("POST", "/v1/files/check")));
     JsonNode last = awaitEnd(retries, first);
     CheckResult result = CheckResult.of(first, last, Endpoints.ok(retries.send(Request.get("/v1/files/damaged"))));
     PrintWriter out = spec.commandLine().getOut();

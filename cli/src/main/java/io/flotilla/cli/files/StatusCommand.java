@@ -22,7 +22,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    JsonNode status = Endpoints.ok(cluster.sendToNewer(Request.get("/v1/files")));
+    JsonNode status = Endpoints.ok(cluster.ask(Request.get("/v1/files")));
     List<String> lines = new ArrayList<>(List.of(namesOf(status), chunksOf(status), "", nodesOf(status).text()));
     if (CheckResult.sum(status, "unreadablePieces") > 0) {
       lines.addAll(List.of("", "Some file data has no good copy on any reachable node. 'flotilla files check' lists the affected objects."));

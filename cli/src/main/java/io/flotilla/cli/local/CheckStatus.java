@@ -9,7 +9,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * What {@code flotilla status} says about the consistency checks that have not passed.
  *
- * @param checks those of {@code /v1/checks}. Missing without {@code meta}, and with an older version
+ * @param checks those of {@code /v1/checks}. Missing without {@code meta}
  */
 record CheckStatus(JsonNode checks) {
   static CheckStatus of(Optional<JsonNode> cluster) {

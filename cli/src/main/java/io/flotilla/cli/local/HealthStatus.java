@@ -20,7 +20,7 @@ record HealthStatus(JsonNode nodes, StopObstacles obstacles, CheckStatus checks)
     return new HealthStatus(found.path("nodes"), new StopObstacles(found), CheckStatus.of(cluster));
   }
 
-  /** Missing if the cluster has not reported the node, or runs an older version. */
+  /** Missing if the cluster has not reported the node. */
   JsonNode conditionsOf(String id) {
     return nodes.valueStream().filter(node -> idOf(node).equals(id)).findFirst().orElse(MissingNode.getInstance()).path("conditions");
   }

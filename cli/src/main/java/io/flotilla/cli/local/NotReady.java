@@ -15,24 +15,16 @@ import tools.jackson.databind.node.MissingNode;
  * @param isRemoved the node never becomes ready, and the cluster does not need it
  */
 record NotReady(String reason, boolean needsRepair, boolean isRemoved) {
-  /** Nodes up to release 1.1.0 send no fields, only these words. */
-  private static final String OLD_REPAIR = "flotilla nodes repair";
-  private static final String OLD_REMOVED = " was removed from ";
-
   static NotReady in(byte[] body) {
     JsonNode problem = Endpoints.Problem.read(body).orElse(MissingNode.getInstance());
     List<String> listed = problem.path("reasons").valueStream().map(JsonNode::asString).toList();
     List<String> reasons = listed.isEmpty() ? List.of(Endpoints.Problem.detail(body).orElse("not ready")) : listed;
     Optional<String> repair = reasons.stream().filter(asksForRepair(problem)).findFirst();
     String first = reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size());
-    boolean isRemoved = problem.has("removed") ? problem.path("removed").asBoolean() : first.contains(OLD_REMOVED);
-    return new NotReady(repair.orElse(first), repair.isPresent() || !problem.path("groupsToRepair").isEmpty(), isRemoved);
+    return new NotReady(repair.orElse(first), !problem.path("groupsToRepair").isEmpty(), problem.path("removed").asBoolean());
   }
 
   private static Predicate<String> asksForRepair(JsonNode problem) {
-    if (!problem.has("groupsToRepair")) {
-      return reason -> reason.contains(OLD_REPAIR);
-    }
     return reason -> problem.path("groupsToRepair").valueStream().anyMatch(group -> reason.startsWith(group.asString() + ": "));
   }
 }

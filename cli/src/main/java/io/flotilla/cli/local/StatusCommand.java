@@ -113,7 +113,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** The fields {@code backup}, {@code checks} and {@code links} are missing if the node cannot say, as with an older version. */
+  /** The fields {@code backup}, {@code checks} and {@code links} are missing if the node cannot say. */
   private static JsonNode describe(Endpoints nodes) throws IOException {
     ObjectNode cluster = (ObjectNode) Endpoints.ok(nodes.send(CLUSTER));
     boolean hasMeta = cluster.path("groups").valueStream()

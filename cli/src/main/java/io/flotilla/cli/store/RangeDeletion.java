@@ -9,7 +9,6 @@ import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.util.OptionalLong;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
@@ -49,11 +48,7 @@ final class RangeDeletion {
 
   private JsonNode deletePage(String cursor) throws IOException {
     String path = "/v1/kv?" + query + (cursor.isEmpty() ? "" : "&cursor=" + Endpoints.encode(cursor));
-    Endpoints.Answer answer = nodes.send(Request.of("DELETE", path).withSession(session, pages));
-    if (answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
-      throw new CommandFailedException("the node runs an older version, which cannot delete a range; upgrade the cluster");
-    }
-    JsonNode page = Endpoints.ok(answer);
+    JsonNode page = Endpoints.ok(nodes.send(Request.of("DELETE", path).withSession(session, pages)));
     pages++;
     return page;
   }

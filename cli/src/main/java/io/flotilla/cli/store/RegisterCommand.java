@@ -97,7 +97,7 @@ public final class RegisterCommand {
   @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the names of the registers that you may read.",
       footer = {"", "Control characters are shown as escapes.", "--json has the exact names, and the nodes that store the registers."})
   void list(@Mixin Common common) throws IOException {
-    JsonNode listed = Endpoints.ok(common.endpoints.open().sendToNewer(Request.get(REGISTERS)));
+    JsonNode listed = Endpoints.ok(common.endpoints.open().send(Request.get(REGISTERS)));
     if (common.json) {
       out().println(listed);
     } else {

@@ -35,7 +35,7 @@ record TableChange(String table, List<FamilyOption> named) {
     throw new CommandFailedException("another client keeps changing the table; rerun the command");
   }
 
-  /** Names all families with all rules, because older nodes reset the rules that a request leaves out. */
+  /** Names all families with all rules, because nodes of 1.5.0 reset the rules that a request leaves out. */
   private Request requestAfter(JsonNode before) throws IOException {
     ObjectNode families = before.has("families") ? before.get("families").asObject().deepCopy() : JSON.createObjectNode();
     named.forEach(family -> families.withObjectProperty(family.name()).setAll((ObjectNode) family.rules()));

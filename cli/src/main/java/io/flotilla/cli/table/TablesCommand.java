@@ -84,9 +84,8 @@ public final class TablesCommand implements Callable<Integer> {
   int drop(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
     Endpoints nodes = endpoints.open(LONG_ANSWER);
     JsonNode definition = Endpoints.ok(nodes.send(Request.get(pathOf(table))));
-    // Otherwise a copy at a stalled node could drop a later table with this name. Older nodes have no incarnations.
-    Map<String, String> headers = definition.has("incarnation")
-        ? Map.of("Flotilla-Incarnation", definition.path("incarnation").asString()) : Map.of();
+    // Otherwise a copy at a stalled node could drop a later table with this name.
+    Map<String, String> headers = Map.of("Flotilla-Incarnation", definition.path("incarnation").asString());
     Answer answer = complete(nodes, new Request("DELETE", pathOf(table), headers, new byte[0]));
     if (answer.status() != HTTP_NOT_FOUND) {
       Endpoints.ok(answer);

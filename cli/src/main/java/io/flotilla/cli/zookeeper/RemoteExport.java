@@ -36,7 +36,7 @@ final class RemoteExport implements AutoCloseable {
 
   /** Empty after the last page. */
   List<SavedZnode> nextPage() throws IOException {
-    Endpoints.Answer answer = RemoteTree.throwUnlessKnown(nodes.send(Request.json("POST", path, position)));
+    Endpoints.Answer answer = nodes.send(Request.json("POST", path, position));
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
     }

@@ -50,23 +50,14 @@ public final class RemoteTree implements TreeCalls {
     long nonce = ThreadLocalRandom.current().nextLong(1L << 53);
     Endpoints.Answer answer =
         nodes.send(Request.of("POST", "%s?attempt=%s&zxid=%s&nonce=%s".formatted(PATH, seen.attempt() + 1, seen.zxid(), nonce)));
-    boolean isOlderNode = answer.status() == HttpURLConnection.HTTP_BAD_REQUEST; // Release 1.0.0 refuses the parameters.
-    return stateOf(isOlderNode ? nodes.send(Request.of("POST", PATH)) : answer).attempt();
+    return stateOf(answer).attempt();
   }
 
   /** Returns the number of the attempt. Clients go on meanwhile. */
   long beginSubtree(String target) throws IOException {
     Endpoints.Answer answer = nodes.send(Request.json("POST", "%s/%s/subtree".formatted(PATH, state("").attempt() + 1),
         Map.of("target", target, "nonce", ThreadLocalRandom.current().nextLong(1L << 53))));
-    return stateOf(throwUnlessKnown(answer)).attempt();
-  }
-
-  /** For a route that release 1.4.0 lacks. The caller has seen that the cluster has a tree. */
-  static Endpoints.Answer throwUnlessKnown(Endpoints.Answer answer) {
-    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-      throw new CommandFailedException("the node runs an older version; upgrade the cluster first");
-    }
-    return answer;
+    return stateOf(answer).attempt();
   }
 
   @Override

@@ -11,7 +11,6 @@ class NotReadyTest {
   @CsvSource(delimiter = '|', textBlock = """
       {"reasons":["g1: no leader"]}                                      | g1: no leader
       {"reasons":["g1: no leader","g2: no leader","meta: no leader"]}    | g1: no leader (1 of 3 reasons)
-      {"reasons":["g1: no leader","g2: run: flotilla nodes repair n2"]}  | g2: run: flotilla nodes repair n2
       {"detail":"too many connections"}                                  | too many connections
       <html>                                                             | not ready
       """)
@@ -25,10 +24,8 @@ class NotReadyTest {
       {"reasons":["gone"],"groupsToRepair":[],"removed":true}                     | gone                      | false | true
       {"reasons":["g1: a was removed from b"],"groupsToRepair":[],"removed":false} | g1: a was removed from b  | false | false
       {"reasons":["g1: flotilla nodes repair"],"groupsToRepair":[],"removed":false} | g1: flotilla nodes repair | false | false
-      {"reasons":["g1: flotilla nodes repair"]}                                   | g1: flotilla nodes repair | true  | false
-      {"reasons":["n2 was removed from c"]}                                       | n2 was removed from c     | false | true
       """)
-  void theFieldsDecideAndTheTextOnlyForAnOlderNode(String problem, String shown, boolean needsRepair, boolean isRemoved) {
+  void theFieldsDecideAndNotTheText(String problem, String shown, boolean needsRepair, boolean isRemoved) {
     assertThat(NotReady.in(problem.getBytes(StandardCharsets.UTF_8))).isEqualTo(new NotReady(shown, needsRepair, isRemoved));
   }
 }

@@ -97,9 +97,9 @@ public final class AsyncTable {
     }).expectingNoTable());
   }
 
-  /** Adds a number of the definition as a header. Older nodes lack the field. */
+  /** Adds a number of the definition as a header. */
   private static Message fenced(Message message, String header, JsonObject definition, String field) {
-    return definition.has(field) ? message.withHeader(header, Long.toString(definition.number(field))) : message;
+    return message.withHeader(header, Long.toString(definition.number(field)));
   }
 
   private CompletableFuture<Integer> sendDrop(Message delete) {

@@ -4,7 +4,6 @@ import io.flotilla.client.NotAppliedException.Reason;
 import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
 import io.flotilla.client.internal.cache.HeldCache;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +22,6 @@ public final class Cache implements AutoCloseable {
   static final long DEFAULT_MAX_BYTES = 32L * 1024 * 1024;
 
   private static final System.Logger LOG = System.getLogger("io.flotilla.client");
-  /** A new cluster reaches its level a moment after it is ready. */
-  private static final Duration LEVEL_LIMIT = Duration.ofSeconds(3);
 
   private final String prefix;
   private final String subject;
@@ -51,31 +48,14 @@ public final class Cache implements AutoCloseable {
     return cache;
   }
 
-  /** Throws if the cluster refuses the cache. If only a writer is in the way, the keeper tries again. */
+  /**
+   * Throws if the cluster refuses the cache. Any hold then expires by itself, because a release could exceed the time limit.
+   * If only a writer is in the way, the keeper tries again.
+   */
   private void askForFirstHold() {
-    long startNanos = System.nanoTime();
-    while (true) {
-      try {
-        if (!held.step()) {
-          held.release();
-        }
-        return;
-      } catch (NotAppliedException e) {
-        boolean mayGetLevel = e.reason() == Reason.CONFLICT && System.nanoTime() - startNanos < LEVEL_LIMIT.toNanos();
-        if (!mayGetLevel) {
-          throw explained(e); // A release could exceed the time limit. Any hold expires by itself.
-        }
-        held.release();
-        pause();
-      }
+    if (!held.step()) {
+      held.release();
     }
-  }
-
-  private NotAppliedException explained(NotAppliedException refusal) {
-    return refusal.reason() == Reason.CONFLICT
-        ? new NotAppliedException(Reason.INVALID,
-            subject + ": needs a cluster of level 2; upgrade all nodes, and run: flotilla upgrade finish", refusal)
-        : refusal;
   }
 
   private void runKeeper() {

@@ -4,15 +4,10 @@ import io.flotilla.client.NotAppliedException.Reason;
 import io.flotilla.client.internal.Answer;
 import io.flotilla.client.internal.Failure;
 import io.flotilla.client.internal.MalformedAnswerException;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /** Makes the exceptions of the API, and tells them apart. */
 final class Failures {
-  /** How a node of level 1 refuses a checkable or reverse scan, and an add in a batch. */
-  private static final List<String> UNKNOWN_AT_LEVEL_1 =
-      List.of("unknown parameter 'checkable'", "unknown parameter 'reverse'", "delete, get, not 'add'");
-
   private Failures() {}
 
   static FlotillaException exceptionFor(Failure failure) {
@@ -29,17 +24,11 @@ final class Failures {
   private static NotAppliedException refusal(String message, Answer answer) {
     try {
       return answer.status() == 412 ? new ConditionFailedException(message, answer.body())
-          : new NotAppliedException(reasonOf(answer), explained(message, answer))
+          : new NotAppliedException(reasonOf(answer), message)
               .aboutShardBorder(answer.body().has("border"));
     } catch (MalformedAnswerException e) {
       return new NotAppliedException(Reason.UNAVAILABLE, message, e);
     }
-  }
-
-  private static String explained(String message, Answer answer) {
-    boolean isUnknown = answer.lacksRoute() || answer.status() == 405
-        || (answer.status() == 400 && UNKNOWN_AT_LEVEL_1.stream().anyMatch(message::contains));
-    return isUnknown ? message + ". If the node is older than this client, upgrade the cluster" : message;
   }
 
   private static Reason reasonOf(Answer answer) {

@@ -45,7 +45,7 @@ public final class Family {
     return new Family(name, versions, Optional.of(NO_AGE));
   }
 
-  /** Names all rules of the family, because older nodes reset those that a request leaves out. */
+  /** Names all rules of the family, because nodes of 1.5.0 reset those that a request leaves out. */
   void addTo(JsonText families, Optional<JsonObject> existingFamilies) {
     Optional<JsonObject> existing = existingFamilies.filter(all -> all.has(name)).map(all -> all.object(name));
     long count = versions.isPresent() ? versions.getAsInt() : existing.map(old -> old.number("versions")).orElse(1L);

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Where a write is repeated, with which stamp, and what its failure says. */
 class FailoverTest {
-  /** As a node up to release 1.1.0 answers. */
-  private static final Script LACKS_ROUTE = request -> request.reply(404, "{" + problem("not-applied", "path: not found") + "}");
+  private static final Script LACKS_ROUTE =
+      request -> request.reply(404, "{" + problem("not-applied", "any words") + ",\"missing\":\"route\"}");
 
   @RegisterExtension
   final FakeCluster cluster = new FakeCluster();
@@ -59,9 +59,7 @@ class FailoverTest {
 
   @Test
   void aMissingRouteIsRecognisedByItsFieldWhateverTheText() {
-    Script lacksRoute = request -> request.reply(404, "{" + problem("not-applied", "other words") + ",\"missing\":\"route\"}");
-
-    assertNotApplied(failureOf(cluster.client(cluster.node(lacksRoute).url()).async().get("k")), Reason.INVALID);
+    assertNotApplied(failureOf(cluster.client(cluster.node(LACKS_ROUTE).url()).async().get("k")), Reason.INVALID);
   }
 
   @Test

@@ -1,15 +1,12 @@
 package io.flotilla.client;
 
-import static io.flotilla.client.FakeCluster.assertNotApplied;
 import static io.flotilla.client.FakeCluster.failureOf;
 import static io.flotilla.client.FakeCluster.inTurn;
-import static io.flotilla.client.FakeCluster.promptFailureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.flotilla.client.FakeNode.Received;
 import io.flotilla.client.FakeNode.Script;
-import io.flotilla.client.NotAppliedException.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,15 +41,6 @@ class RangeDeletionTest {
 
     assertThat(failureOf(client.async().deletePrefix("a")))
         .isInstanceOf(OutcomeUnknownException.class).hasMessageContaining("at least 1000 keys");
-  }
-
-  @Test
-  void anOlderNodeIsNamedAsTheCause() {
-    Flotilla client = cluster.client(cluster.node(refuses(405)).url());
-    Throwable failure = promptFailureOf(() -> client.async().deletePrefix("a"));
-
-    assertNotApplied(failure, Reason.INVALID);
-    assertThat(failure).hasMessageContaining("upgrade the cluster");
   }
 
   @Test

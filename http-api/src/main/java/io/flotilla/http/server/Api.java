@@ -131,7 +131,6 @@ final class Api {
         .orElseGet(Api::unknownPath);
   }
 
-  /** The thin clients up to release 1.1.0 recognise this answer by the prefix "path:", so that must stay. */
   private static Problem unknownPath() {
     return Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY").with(Map.of("missing", "route"))
         .dueTo(Refusal.Kind.UNSUPPORTED, "");

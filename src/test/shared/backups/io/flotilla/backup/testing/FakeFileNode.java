@@ -107,8 +107,8 @@ public final class FakeFileNode implements PartCalls {
   }
 
   @Override
-  public Optional<Cluster> cluster() {
-    return Optional.of(new Cluster("one", new TreeMap<>()));
+  public Cluster cluster() {
+    return new Cluster("one", new TreeMap<>());
   }
 
   @Override

@@ -85,8 +85,7 @@ public record Answer(int status, JsonObject body) {
 
   /** Whether the node lacks the route. Such a 404 says nothing about a key or a lease. */
   public boolean lacksRoute() {
-    String missing = text("missing"); // Nodes up to release 1.1.0 do not send it for a route.
-    return status == 404 && (missing.isEmpty() ? text("detail").startsWith("path:") : missing.equals("route"));
+    return status == 404 && text("missing").equals("route");
   }
 
   /** Whether the table is unknown. Such a 404 says nothing about a row. */

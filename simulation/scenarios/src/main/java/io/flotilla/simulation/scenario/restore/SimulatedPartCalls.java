@@ -77,9 +77,9 @@ record SimulatedPartCalls(FullCluster home, SimulatedCommand command) implements
   }
 
   @Override
-  public Optional<Cluster> cluster() {
-    return Optional.of(command.call(node -> notesAt(node).requireLevel().thenCompose(_ -> ClusterParts.of(node.context()).survey())
-        .thenApply(parts -> new Cluster("simulated", new TreeMap<>(parts)))));
+  public Cluster cluster() {
+    return command.call(node -> notesAt(node).requireLevel().thenCompose(_ -> ClusterParts.of(node.context()).survey())
+        .thenApply(parts -> new Cluster("simulated", new TreeMap<>(parts))));
   }
 
   @Override
