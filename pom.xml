@@ -90,6 +90,27 @@
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version><scope>test</scope>
     </dependency>
+    <!-- Only for compiling the Java blocks of the manual. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.spark</groupId><artifactId>spark-core_2.13</artifactId>
+      <version>${spark.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId>
+      <version>${hadoop.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The archive that a scenario unpacks. -->

@@ -70,6 +70,8 @@
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
+    <spark.version>4.3.0</spark.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/base/target</javac.archive.directory>
     <!-- Otherwise the compiler plugin could run another JDK's javac from the PATH. -->

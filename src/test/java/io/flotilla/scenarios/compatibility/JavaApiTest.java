@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.scenarios.manual.UsersManual;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -60,13 +61,10 @@ class JavaApiTest {
         .filter(subject -> !words.contains(Signatures.classIn(subject).replaceFirst(".*[.$]", ""))).toList();
   }
 
-  /** The page on the architecture names internal classes. */
   private static String manual() throws IOException {
     StringBuilder text = new StringBuilder();
-    try (Stream<Path> pages = Files.list(Path.of("docs"))) {
-      for (Path page : pages.filter(file -> file.toString().endsWith(".md") && !file.endsWith("architecture.md")).toList()) {
-        text.append(Files.readString(page));
-      }
+    for (Path page : UsersManual.pages()) {
+      text.append(Files.readString(page));
     }
     return text.toString();
   }

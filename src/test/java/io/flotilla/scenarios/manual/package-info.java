@@ -1,2 +1,2 @@
-/** Checks the manual's names and links against the checkout. These tests read only text, and start no node. */
+/** Checks the manual's names, links and Java code against the checkout. These tests start no node. */
 package io.flotilla.scenarios.manual;

@@ -1,0 +1,4 @@
+import io.flotilla.client.*;
+import java.util.Optional;
+
+abstract class Page {}
