@@ -11,18 +11,10 @@ public final class KnownTexts {
   public static final String NO_COPY = "its data cannot be copied";
   /** Separates an event from its reason. */
   public static final String BECAUSE = ", because ";
-  /** Ends the refusal of a node that has asked to join below the cluster's level. */
-  public static final String TOO_OLD = "an older version cannot join";
   /** In the refusal of a change that another one has overtaken. */
   public static final String OUTDATED = "changed since the request was made";
   /** The refusal of a restore that has ended. */
   public static final String ALREADY_RESTORED = "this backup has already been restored into the cluster";
-  /** Begins the file store's refusal of a command above its group's level. */
-  public static final String CANNOT_READ = "the table cannot read the request: ";
-  /** In the refusal of a feature that needs a higher level. */
-  private static final String UPGRADE = "flotilla upgrade finish";
-  /** In the refusal of a request for which a limit of the load has no room. */
-  private static final String OVERLOADED = "overloaded: ";
 
   private KnownTexts() {}
 
@@ -35,27 +27,11 @@ public final class KnownTexts {
     return event.contains(BECAUSE) ? Optional.of(event.substring(0, event.indexOf(BECAUSE))) : Optional.empty();
   }
 
-  public static boolean isTooOld(String refusal) {
-    return refusal.endsWith(TOO_OLD);
-  }
-
   public static boolean isOutdated(String refusal) {
     return refusal.contains(OUTDATED);
   }
 
   public static boolean isAlreadyRestored(String refusal) {
     return refusal.equals(ALREADY_RESTORED);
-  }
-
-  public static boolean asksForUpgrade(String refusal) {
-    return refusal.contains(UPGRADE);
-  }
-
-  public static boolean isOverload(String refusal) {
-    return refusal.contains(OVERLOADED);
-  }
-
-  public static boolean isAboveLevel(String refusal) {
-    return refusal.startsWith(CANNOT_READ);
   }
 }

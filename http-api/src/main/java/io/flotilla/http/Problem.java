@@ -1,6 +1,5 @@
 package io.flotilla.http;
 
-import io.flotilla.text.KnownTexts;
 import io.flotilla.traffic.Refusal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -105,17 +104,7 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
   }
 
   private Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> members, OptionalLong retryAfterSeconds, String allow) {
-    this(kind, detail, outcome, members, retryAfterSeconds, allow, refusalOf(kind, detail));
-  }
-
-  /** The replies of the services tell a missing level and an overload only by their text. */
-  private static Optional<Refusal.Cause> refusalOf(Kind kind, String detail) {
-    Optional<Refusal.Kind> cause = switch (kind) {
-      case CONFLICT -> KnownTexts.asksForUpgrade(detail) ? Optional.of(Refusal.Kind.UNSUPPORTED) : Optional.empty();
-      case UNAVAILABLE -> KnownTexts.isOverload(detail) ? Optional.of(Refusal.Kind.LIMIT) : Optional.empty();
-      default -> kind.refusal();
-    };
-    return cause.map(as -> new Refusal.Cause(as, detail, ""));
+    this(kind, detail, outcome, members, retryAfterSeconds, allow, kind.refusal().map(as -> new Refusal.Cause(as, detail, "")));
   }
 
   /** A problem of a request that was not applied. */
@@ -140,6 +129,11 @@ public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Obj
   /** A limit of the load is reached. {@code setting} is empty if none decides. */
   public static Problem overloaded(String reason, String setting) {
     return unavailable("overloaded: " + reason, 1).dueToLimit(setting);
+  }
+
+  /** The feature needs a higher level than the cluster has. */
+  public static Problem needsUpgrade(String detail) {
+    return of(Kind.CONFLICT, detail).dueTo(Refusal.Kind.UNSUPPORTED, "");
   }
 
   /** The request may have been applied, or may still be applied later. */

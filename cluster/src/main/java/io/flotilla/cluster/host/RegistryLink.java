@@ -8,7 +8,6 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
 import io.flotilla.cluster.registry.RegistryReply;
-import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.event.Level;
@@ -42,15 +41,15 @@ final class RegistryLink {
     boolean expectsRefusal = latest.groups().isEmpty() && settings.foundsWithWitness();
     context.pipeToSelf(meta.execute(command, COMMAND_LIMIT), (reply, _) -> {
       if (!expectsRefusal && reply != null && reply.orElse(null) instanceof RegistryReply.Refused refused) {
-        context.getLog().atLevel(isOvertakenByRaise(command, refused) ? Level.DEBUG : Level.WARN)
+        context.getLog().atLevel(mayBeOvertakenByRaise(command) ? Level.DEBUG : Level.WARN)
             .log("The registry refused {}: {}", command, refused.detail());
       }
       return new Told();
     });
   }
 
-  /** The level was raised after the node had read it. The next poll registers the node with the newer command. */
-  private static boolean isOvertakenByRaise(RegistryInput command, RegistryReply.Refused refused) {
-    return command instanceof RegistryCommand.RegisterNode && KnownTexts.isTooOld(refused.detail());
+  /** This command is sent only at the first level. The next poll sends the newer one, whose refusal is logged as a warning. */
+  private static boolean mayBeOvertakenByRaise(RegistryInput command) {
+    return command instanceof RegistryCommand.RegisterNode;
   }
 }

@@ -30,9 +30,9 @@ public final class MachineClient {
     record Thrown(String detail) implements Result {}
 
     /** {@code isFull}: the group's state, its sessions or its disks have reached their limit. */
-    record NotApplied(String detail, boolean isFull) implements Result {
+    record NotApplied(String detail, boolean isFull, boolean isOverloaded) implements Result {
       public NotApplied(String detail) {
-        this(detail, false);
+        this(detail, false, false);
       }
     }
 
@@ -160,7 +160,7 @@ public final class MachineClient {
     return switch (reply) {
       case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
       case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit),
-          reason == GroupReply.Reason.STATE_FULL || reason == GroupReply.Reason.DISKS_FULL);
+          reason == GroupReply.Reason.STATE_FULL || reason == GroupReply.Reason.DISKS_FULL, reason == GroupReply.Reason.OVERLOADED);
       case GroupReply.TooLarge(var maxBytes) -> new Result.TooLarge(
           "the request to %s has %d bytes with its header, and must have at most %d".formatted(name, payload.length, maxBytes));
       case GroupReply.Failed _ -> new Result.Thrown("%s has failed; the log of its leader has the reason".formatted(groupId));
@@ -181,7 +181,7 @@ public final class MachineClient {
           "%s has applied another command with this stamp; send this one with a higher sequence number".formatted(name));
       case MachineReply.SessionsFull _ -> new Result.NotApplied(
           "the sessions of %s take all of their %d bytes; reuse a session, or wait until old ones end"
-              .formatted(groupId, guards.maxSessionBytes()), true);
+              .formatted(groupId, guards.maxSessionBytes()), true, false);
       case MachineReply.OtherGeneration _ -> new Result.Unknown(
           "%s was removed and created again; the command may have been applied to the former group".formatted(groupId));
       case MachineReply.VersionTooLow(var version, var needed) -> new Result.VersionTooLow(

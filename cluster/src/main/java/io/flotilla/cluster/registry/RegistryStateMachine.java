@@ -4,7 +4,6 @@ import io.flotilla.cluster.registry.RegistryReply.Reason;
 import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.machine.RecordStateMachine;
-import io.flotilla.text.KnownTexts;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -59,8 +58,8 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
   }
 
   private Outcome<Registry, RegistryReply> tooOld(Registry registry, String node, int highestLevel) {
-    return registry.refused(Reason.CONFLICT, "the cluster is at level %d, and %s has asked to join at level %d; %s",
-        level(), node, highestLevel, KnownTexts.TOO_OLD);
+    return registry.refused(Reason.CONFLICT, "the cluster is at level %d, and %s has asked to join at level %d; "
+        + "an older version cannot join", level(), node, highestLevel);
   }
 
   @Override

@@ -117,7 +117,7 @@ public final class MachineGroup {
   }
 
   private byte[] stampedReplyIn(Result result) {
-    if (result instanceof Result.NotApplied(var detail, var isFull)) {
+    if (result instanceof Result.NotApplied(var detail, var isFull, _)) {
       throw new MachineException(Outcome.UNKNOWN,
           explain.apply(detail + "; another call with this stamp may have been applied"), isFull);
     }
@@ -127,7 +127,7 @@ public final class MachineGroup {
   private byte[] replyIn(Result result) {
     return switch (result) {
       case Result.Replied(var reply) -> reply;
-      case Result.NotApplied(var detail, var isFull) ->
+      case Result.NotApplied(var detail, var isFull, _) ->
           throw new MachineException(Outcome.NOT_APPLIED, explain.apply(detail), isFull);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.VersionTooLow(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);

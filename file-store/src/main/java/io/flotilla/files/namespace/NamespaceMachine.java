@@ -13,7 +13,6 @@ import io.flotilla.raft.machine.UnknownEntryException;
 import io.flotilla.raft.machine.layers.LayersSpilling;
 import io.flotilla.raft.machine.meter.MeteredRange;
 import io.flotilla.raft.machine.meter.Meters;
-import io.flotilla.text.KnownTexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -79,7 +78,7 @@ public final class NamespaceMachine implements StateMachine {
   /** A node of release 1.0.0 could not decode {@link Refusal#NEEDS_UPGRADE}. */
   private static byte[] refusalOf(MalformedException malformed, int level) {
     Refusal refusal = level >= LEVEL_OF_NEEDS_UPGRADE ? Refusal.NEEDS_UPGRADE : Refusal.UNAVAILABLE;
-    return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refusal, KnownTexts.CANNOT_READ + malformed.getMessage()));
+    return NamespaceReply.CODEC.encode(new NamespaceReply.Refused(refusal, "the table cannot read the request: " + malformed.getMessage()));
   }
 
   @Override

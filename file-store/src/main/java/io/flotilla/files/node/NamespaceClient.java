@@ -14,7 +14,6 @@ import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +96,7 @@ public final class NamespaceClient {
       while (true) {
         byte[] query = NamespaceQuery.CODEC.encode(new NamespaceQuery.GetSnapshot(id));
         CompletionStage<Result> result = machine.queryNow(query, settings.requestTimeout())
-            .thenApply(answer -> answer instanceof Result.NotApplied(var detail, _) ? new Result.Unknown(detail) : answer);
+            .thenApply(answer -> answer instanceof Result.NotApplied refused ? new Result.Unknown(refused.detail()) : answer);
         if (await(result, Refusal.OUTCOME_UNKNOWN) instanceof NamespaceReply.SnapshotState(_, var objects) && objects.isPresent()) {
           return objects.get();
         }
@@ -174,7 +173,7 @@ public final class NamespaceClient {
     }
     return switch (result.join()) {
       case Result.Replied(var bytes)        -> accepted(NamespaceReply.CODEC.decodeTrusted(bytes));
-      case Result.NotApplied refused        -> throw new StoreException(refused.isFull() ? Refusal.FULL : Refusal.UNAVAILABLE, refused.detail());
+      case Result.NotApplied refused        -> throw exceptionFor(refused);
       case Result.TooLarge(var detail)      -> throw new StoreException(Refusal.TOO_LARGE, detail);
       case Result.Unknown(var detail)       -> throw new StoreException(ifUnknown, detail);
       case Result.Thrown(var detail)        -> throw new IllegalStateException(detail);
@@ -184,11 +183,14 @@ public final class NamespaceClient {
     };
   }
 
+  private static StoreException exceptionFor(Result.NotApplied refused) {
+    return refused.isOverloaded() ? StoreException.overloaded(refused.detail())
+        : new StoreException(refused.isFull() ? Refusal.FULL : Refusal.UNAVAILABLE, refused.detail());
+  }
+
   private static NamespaceReply accepted(NamespaceReply reply) {
     if (reply instanceof NamespaceReply.Refused(var refusal, var message)) {
-      // Only the text says so if the group is below level 3, or if its replica runs release 1.1.0.
-      boolean needsUpgrade = refusal == Refusal.NEEDS_UPGRADE || KnownTexts.isAboveLevel(message);
-      throw needsUpgrade
+      throw refusal == Refusal.NEEDS_UPGRADE
           ? Refusal.NEEDS_UPGRADE.because("this needs a higher level than the cluster has; run 'flotilla upgrade finish'")
           : new StoreException(refusal, message);
     }

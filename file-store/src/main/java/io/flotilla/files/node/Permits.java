@@ -1,6 +1,6 @@
 package io.flotilla.files.node;
 
-import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.platform.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,7 +40,7 @@ public final class Permits {
       }
     }
     if (!isGranted) {
-      throw Refusal.UNAVAILABLE.because("overloaded: too many %s", what);
+      throw StoreException.overloaded("overloaded: too many " + what);
     }
   }
 

@@ -90,7 +90,7 @@ final class BlockingCalls<T> {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
-      throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
+      throw Problem.overloaded("%d such requests are in progress".formatted(MAX_CALLS), "").refused();
     }
     return CompletableFuture.supplyAsync(() -> Optional.of(run(call, target, unknown)), THREADS).copy()
         .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
@@ -120,7 +120,7 @@ final class BlockingCalls<T> {
       case QUOTA_EXCEEDED -> Problem.of(Problem.Kind.QUOTA_EXCEEDED, detail);
       case FULL, TOO_LARGE, KEY_TOO_LONG -> Problem.unavailable(detail, 1).dueToLimit("");
       case OUTCOME_UNKNOWN -> unknown.apply(detail);
-      default -> Problem.unavailable(detail, 1);
+      default -> refused.isOverload() ? Problem.unavailable(detail, 1).dueToLimit("") : Problem.unavailable(detail, 1);
     };
   }
 }

@@ -66,7 +66,7 @@ public final class ContentRoutes {
   /** Otherwise slow clients could take the buffers that the S3 port needs. */
   private Response stream(Call call, Download download) {
     if (!streams.tryAcquire()) {
-      throw Problem.unavailable("overloaded: %d downloads are in progress".formatted(BlockingCalls.MAX_CALLS), 1).refused();
+      throw Problem.overloaded("%d downloads are in progress".formatted(BlockingCalls.MAX_CALLS), "").refused();
     }
     download.afterClose(streams::release);
     return call.reads().streamed(Answers.OCTET_STREAM, download.length(), Download.PIECE_BYTES, download);

@@ -50,7 +50,7 @@ public final class JobRoutes {
       JobSpec spec = JobParser.parse(body);
       JobAccess.checkJob(call.caller(), spec, folders);
       spec.options().obstacleAt(level.getAsInt()).ifPresent(obstacle -> {
-        throw Problem.of(Problem.Kind.CONFLICT, obstacle).refused();
+        throw Problem.needsUpgrade(obstacle).refused();
       });
       return jobs.submit(spec, requestId).thenApply(JobAnswers::of);
     });

@@ -162,8 +162,8 @@ public final class ImportRoutes {
     return bodies.readObject(call, List.of("zxid"), body -> {
       long zxid = body.number("zxid", 0, SavedZnode.MAX_ZXID);
       if (folderLevel.getAsInt() < TreeCommand.RaiseZxid.LEVEL) {
-        return CompletableFuture.completedFuture(conflict("raising the zxid needs level %d; run: flotilla upgrade finish"
-            .formatted(TreeCommand.RaiseZxid.LEVEL)));
+        throw Problem.needsUpgrade("raising the zxid needs level %d; run: flotilla upgrade finish"
+            .formatted(TreeCommand.RaiseZxid.LEVEL)).refused();
       }
       return answer(call, () -> imports.raiseZxid(zxid));
     });

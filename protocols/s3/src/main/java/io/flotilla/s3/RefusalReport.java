@@ -3,7 +3,6 @@ package io.flotilla.s3;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
-import io.flotilla.text.KnownTexts;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.Refusal;
@@ -71,7 +70,6 @@ final class RefusalReport {
       case ENTITY_TOO_LARGE, ENTITY_TOO_SMALL, INSUFFICIENT_STORAGE, KEY_TOO_LONG_ERROR, MAX_POST_PRE_DATA_LENGTH_EXCEEDED,
           METADATA_TOO_LARGE, QUOTA_EXCEEDED, REQUEST_HEADER_SECTION_TOO_LARGE, TOO_MANY_BUCKETS, TOO_MANY_PARTS ->
           Optional.of(Kind.LIMIT);
-      case SLOW_DOWN -> KnownTexts.isOverload(error.reason()) ? Optional.of(Kind.LIMIT) : Optional.empty();
       case NOT_IMPLEMENTED -> Optional.of(Kind.UNSUPPORTED);
       default -> Optional.empty();
     };

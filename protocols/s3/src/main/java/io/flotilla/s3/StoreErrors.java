@@ -4,6 +4,7 @@ import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
+import io.flotilla.traffic.Refusal.Kind;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,7 +14,8 @@ final class StoreErrors {
 
   static S3Exception of(StoreException failure) {
     String warning = failure.refusal() == Refusal.OUTCOME_UNKNOWN ? "The write may have happened: " : "";
-    return of(failure.refusal()).because(warning + failure.getMessage());
+    S3Exception error = of(failure.refusal()).because(warning + failure.getMessage());
+    return failure.isOverload() ? error.as(Kind.LIMIT) : error;
   }
 
   /** Empty after the expected refusal. */

@@ -3,7 +3,9 @@ package io.flotilla.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.form.FormPolicy;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.wire.S3Error;
@@ -82,6 +84,14 @@ class RefusalReportTest {
     report.onError(StoreErrors.of(cause.because("second")));
 
     assertThat(reported).containsExactly(new Refusal(ClientPort.S3, kind, CLIENT, "alice", "first"));
+  }
+
+  @Test
+  void anOverloadOfTheStoreIsALimitButAnOutageIsNot() {
+    report.onError(StoreErrors.of(io.flotilla.files.namespace.Refusal.UNAVAILABLE.because("no leader")));
+    report.onError(StoreErrors.of(StoreException.overloaded("too many")));
+
+    assertThat(reported).extracting(Refusal::kind, Refusal::reason).containsExactly(tuple(Kind.LIMIT, "too many"));
   }
 
   @ParameterizedTest

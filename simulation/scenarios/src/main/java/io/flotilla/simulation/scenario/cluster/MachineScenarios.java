@@ -128,7 +128,7 @@ public final class MachineScenarios {
     List<Result> results = IntStream.range(0, 20)
         .mapToObj(number -> world.kernel().await(client(CLIENT).propose(new UUID(0, number), 0, TallyMachine.command(number, 0), LIMIT))).toList();
     int admitted = (int) results.stream().filter(Result.Replied.class::isInstance).count();
-    require(results.getLast() instanceof Result.NotApplied(_, var isFull) && isFull, SESSIONS, "the last session gets %s", results.getLast());
+    require(results.getLast() instanceof Result.NotApplied(_, var isFull, _) && isFull, SESSIONS, "the last session gets %s", results.getLast());
     require(countOf(client("n1").propose(new UUID(0, 0), 0, TallyMachine.command(0, 0), LIMIT)) == 1, TallyMachine.LAW, "another reply");
     countOf(client("n1").propose(TallyMachine.command(20, 0), LIMIT));
     expectCount(admitted + 1);
