@@ -98,11 +98,16 @@
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId>
-      <version>${shedlock.version}</version><scope>test</scope>
+      <version>${shedlock-spring.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.spark</groupId><artifactId>spark-core_2.13</artifactId>
+      <version>${spark.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.spark</groupId><artifactId>spark-common-utils-java_2.13</artifactId>
       <version>${spark.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

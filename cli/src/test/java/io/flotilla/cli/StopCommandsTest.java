@@ -20,6 +20,12 @@ class StopCommandsTest {
   }
 
   @Test
+  void anAnswerWithoutAVerdictIsNoPermission() {
+    assertThat(node.run(flotilla, "nodes ok-to-stop n1", "200 {'nodes':[{'id':'n1'}]}")).isOne();
+    assertThat(flotilla.err()).contains("does not say which nodes may stop");
+  }
+
+  @Test
   void statusAndTheGuardShowTheVerdictOfTheNode() {
     String cluster = """
         200 {'nodes':[{'id':'n1','state':'up','neededBy':[]},{'id':'n2','state':'up','neededBy':[]}],'groups':[{'id':'g1'}],

@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lines {@code LEVEL retired NAME} of {@code formats.txt}. Each names a deleted type that was only sent between actors.
+ * The lines {@code LEVEL retired NAME} of {@code formats.txt}. Each names a deleted type that was only sent between actors,
+ * or a known text that no program looks for any longer.
  *
  * <p>A stored type cannot be retired. Either Kryo stores it directly, or it is named by a line that stays in force: that of its
  * codec, of the record that contains it, or of its sealed interface.
@@ -20,7 +21,7 @@ final class RetiredTypes {
   /** The events and snapshots of the journal. */
   private static final Pattern STORED_BY_KRYO = Pattern.compile("(RaftLogEvent|LogEntry|SnapshotHeader|AcceptorChange)\\b.*");
   /** Finds the type that a line describes. For a case, that is its sealed interface. */
-  private static final Pattern TYPE = Pattern.compile("(?:kryo \\d+|record|constant|case) ([\\w.]+)");
+  private static final Pattern TYPE = Pattern.compile("(?:kryo \\d+|record|constant|case|text) ([\\w.]+)");
 
   private RetiredTypes() {}
 

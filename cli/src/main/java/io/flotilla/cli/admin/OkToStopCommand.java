@@ -40,6 +40,9 @@ final class OkToStopCommand implements Callable<Integer> {
     JsonNode nodes = view.path("nodes");
     JsonNode own = nodes.valueStream().filter(node -> idOf(node).equals(id)).findFirst().orElseThrow(() -> new CommandFailedException(
         "node '%s' is not among the known nodes %s".formatted(id, nodes.valueStream().map(StopObstacles::idOf).toList())));
+    if (!view.has("obstaclesToStop")) {
+      throw new CommandFailedException("the node does not say which nodes may stop; use the command line of its release");
+    }
     return new StopObstacles(view).of(own);
   }
 }

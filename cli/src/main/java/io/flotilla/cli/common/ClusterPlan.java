@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.SerializationFeature;
-import java.util.function.Consumer;
 
 /**
  * {@code cluster.json}: the cluster that {@code up} created in a data folder. Later starts use the same ports and settings. The groups

@@ -1,6 +1,5 @@
 package io.flotilla.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.text.KnownTexts;
@@ -9,7 +8,6 @@ import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** Reads the registry, the names or the quotas, and sends their number with each copy of one change. So a late copy undoes no later change. */
 public final class DatedChange {

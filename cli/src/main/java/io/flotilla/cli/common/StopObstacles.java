@@ -1,7 +1,5 @@
 package io.flotilla.cli.common;
 
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

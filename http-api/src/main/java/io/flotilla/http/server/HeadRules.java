@@ -1,7 +1,6 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.Problem;
-import io.flotilla.http.ProblemParsingErrorHandler;
 import io.flotilla.http.ProtocolSettings;
 import io.flotilla.http.RefusedException;
 import io.flotilla.settings.SettingsReader;
@@ -61,9 +60,9 @@ final class HeadRules {
   private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://(?:[^/?@]*@)?([^/?@]*)(.*)", Pattern.DOTALL);
 
   private final ProtocolSettings limits;
-  private final ProblemParsingErrorHandler errors;
+  private final ParseErrors errors;
 
-  HeadRules(ProtocolSettings limits, ProblemParsingErrorHandler errors) {
+  HeadRules(ProtocolSettings limits, ParseErrors errors) {
     this.limits = limits;
     this.errors = errors;
   }

@@ -1,6 +1,5 @@
 package io.flotilla.http.server;
 
-import io.flotilla.http.ProblemParsingErrorHandler;
 import io.flotilla.http.ProtocolSettings;
 import io.flotilla.http.RequestBody;
 import io.flotilla.port.RequestDecoder;
@@ -33,7 +32,7 @@ final class RequestParser implements AutoCloseable {
 
   private final ProtocolSettings limits;
   private final long maxChunkBytes;
-  private final ProblemParsingErrorHandler errors;
+  private final ParseErrors errors;
   private final HeadRules rules;
   private final RequestDecoder decoder;
   private Part part = Part.REQUEST_LINE;
@@ -43,7 +42,7 @@ final class RequestParser implements AutoCloseable {
   RequestParser(ProtocolSettings limits, long maxChunkBytes) {
     this.limits = limits;
     this.maxChunkBytes = maxChunkBytes;
-    this.errors = new ProblemParsingErrorHandler(limits);
+    this.errors = new ParseErrors(limits);
     this.rules = new HeadRules(limits, errors);
     long headerBytes = (long) limits.maxHeaders() * maxHeaderLineBytes();
     // People who type a request end its lines without a carriage return.
@@ -182,7 +181,7 @@ final class RequestParser implements AutoCloseable {
   private void onContent(HttpContent content, Consumer<ByteBuffer> consumer) throws IOException {
     try {
       if (content.decoderResult().isFailure()) {
-        throw new IOException(ProblemParsingErrorHandler.reasonOf(content.decoderResult().cause()));
+        throw new IOException(ParseErrors.reasonOf(content.decoderResult().cause()));
       }
       missingBytes = Math.max(0, missingBytes - content.content().readableBytes());
       if (content instanceof LastHttpContent) {

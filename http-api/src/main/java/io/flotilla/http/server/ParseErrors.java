@@ -1,29 +1,32 @@
-package io.flotilla.http;
+package io.flotilla.http.server;
 
+import io.flotilla.http.Problem;
+import io.flotilla.http.ProtocolSettings;
+import io.flotilla.http.RefusedException;
 import io.flotilla.port.RequestDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 
-/** Turns the limits of a head, and the failures of Netty's decoder, into {@link Problem}s. Released configurations name this class. */
-public final class ProblemParsingErrorHandler {
+/** Turns the limits of a head, and the failures of Netty's decoder, into {@link Problem}s. */
+final class ParseErrors {
   private final ProtocolSettings limits;
 
-  public ProblemParsingErrorHandler(ProtocolSettings limits) {
+  ParseErrors(ProtocolSettings limits) {
     this.limits = limits;
   }
 
-  public RefusedException targetTooLong() {
+  RefusedException targetTooLong() {
     return Problem.of(Problem.Kind.URI_TOO_LONG, "request target: must be at most %d bytes".formatted(limits.maxTargetBytes()))
         .dueToLimit("flotilla.http.max-target-size").refused();
   }
 
-  public RefusedException headerTooLarge() {
+  RefusedException headerTooLarge() {
     return Problem.of(Problem.Kind.HEADERS_TOO_LARGE, "header: its name must be at most %d bytes, and its value at most %d"
         .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes()))
         .dueToLimit("flotilla.http.max-header-value-size").refused();
   }
 
   /** For a head that the decoder has refused. */
-  public RefusedException refusalOf(Throwable malformation) {
+  RefusedException refusalOf(Throwable malformation) {
     return switch (malformation) {
       case TooLongHttpHeaderException _ -> headerTooLarge();
       case RequestDecoder.TooManyHeadersException _ -> Problem.badRequest("headers: must be at most " + limits.maxHeaders())
@@ -33,7 +36,7 @@ public final class ProblemParsingErrorHandler {
   }
 
   /** Netty wraps the exact reason in a general one. */
-  public static String reasonOf(Throwable malformation) {
+  static String reasonOf(Throwable malformation) {
     Throwable cause = malformation.getCause();
     return cause == null ? malformation.getMessage() : malformation.getMessage() + ": " + cause.getMessage();
   }
