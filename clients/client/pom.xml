@@ -48,6 +48,7 @@
                 <filter>
                   <artifact>tools.jackson.core:jackson-core</artifact>
                   <excludes>
+                    <exclude>module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/services/**</exclude>

@@ -35,6 +35,7 @@ import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
 import io.flotilla.os.StandardStreams;
 import io.flotilla.terminal.Subcommand;
+import io.flotilla.text.JsonErrors;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -47,6 +48,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
 
 /** {@code flotilla}: lists the commands and prints their failures. Exit status: 0 success, 1 failed, 2 wrong usage. */
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
@@ -121,7 +123,8 @@ final class FlotillaCommand {
       case CommandFailedException expected -> commandLine.getErr().println(expected.getMessage());
       case FileSystemException file -> commandLine.getErr().println(CommandFailedException.describe(file));
       case IOException io -> commandLine.getErr().println(io.getMessage() == null ? io.toString() : io.getMessage());
-      case JacksonException json -> commandLine.getErr().println("unexpected JSON: " + json.getOriginalMessage());
+      case JacksonIOException stream -> onFailure(stream.getCause(), commandLine, parsed);
+      case JacksonException json -> commandLine.getErr().println("unexpected JSON: " + JsonErrors.plain(json.getOriginalMessage()));
       case StandardStreams.OutputFailedException _ -> { } // StandardStreams reports it.
       case InterruptedException _ -> Thread.currentThread().interrupt();
       default -> throw failure;
