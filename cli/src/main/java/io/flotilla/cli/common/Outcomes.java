@@ -8,7 +8,6 @@ import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Problem;
 import io.flotilla.cli.common.Endpoints.Request;
-import java.io.IOException;
 import java.net.HttpURLConnection;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,7 +30,7 @@ final class Outcomes {
   }
 
   /** A node's "not applied" is only about the copy that it has received. This corrects it if an earlier copy may be applied. */
-  static Answer afterLostCopy(Request request, Answer answer) throws IOException {
+  static Answer afterLostCopy(Request request, Answer answer) {
     if (answer.isOk() || !request.isChange() || !(Problem.read(answer.body()).orElse(null) instanceof ObjectNode problem)) {
       return answer;
     }

@@ -344,7 +344,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private void print(Ready ready) throws IOException {
+  private void print(Ready ready) {
     List<LocalNode> all = ready.nodes;
     PrintWriter out = spec.commandLine().getOut();
     if (json) {

@@ -289,7 +289,7 @@ public final class KvCommand {
     return Endpoints.ok(endpoints.send(Request.get(query.toString())));
   }
 
-  private void printItem(JsonNode item, boolean json) throws IOException {
+  private void printItem(JsonNode item, boolean json) {
     if (json) {
       out().println(item);
     } else {

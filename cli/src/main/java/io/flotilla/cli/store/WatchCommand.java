@@ -67,7 +67,7 @@ public final class WatchCommand implements Callable<Integer> {
   }
 
   /** Quotes keys and values as JSON does, so that a line break in them cannot begin a new line. */
-  private static String lineOf(JsonNode event) throws IOException {
+  private static String lineOf(JsonNode event) {
     StringJoiner line = new StringJoiner("; ", event.path("revision") + " ", "");
     for (JsonNode change : event.path("changes")) {
       line.add(change.path("op").asString() + " " + (change.has("key") ? change.path("key") : change.path("lock") + " token " + change.path("token"))

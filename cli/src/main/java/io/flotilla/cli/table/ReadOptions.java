@@ -66,7 +66,7 @@ final class ReadOptions {
   }
 
   /** Prints a row, or the part of it that a page has. Each line of text begins with {@code start}. */
-  void print(JsonNode row, String start, PrintWriter out) throws IOException {
+  void print(JsonNode row, String start, PrintWriter out) {
     if (json) {
       out.println(row);
       return;

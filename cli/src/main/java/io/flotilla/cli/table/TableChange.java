@@ -36,7 +36,7 @@ record TableChange(String table, List<FamilyOption> named) {
   }
 
   /** Names all families with all rules, because nodes of 1.5.0 reset the rules that a request leaves out. */
-  private Request requestAfter(JsonNode before) throws IOException {
+  private Request requestAfter(JsonNode before) {
     ObjectNode families = before.has("families") ? before.get("families").asObject().deepCopy() : JSON.createObjectNode();
     named.forEach(family -> families.withObjectProperty(family.name()).setAll((ObjectNode) family.rules()));
     Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));

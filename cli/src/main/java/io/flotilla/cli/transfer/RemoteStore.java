@@ -136,7 +136,7 @@ final class RemoteStore {
     }
   }
 
-  private static Request batchOf(List<Entry> entries, BiConsumer<ObjectNode, Entry> describe) throws IOException {
+  private static Request batchOf(List<Entry> entries, BiConsumer<ObjectNode, Entry> describe) {
     ArrayNode operations = JSON.createArrayNode();
     entries.forEach(entry -> describe.accept(operations.addObject().put("key", entry.key().toString()), entry));
     return Request.json("POST", "/v1/batch", Map.of("then", operations));

@@ -41,7 +41,7 @@ final class TheatreServer {
     return "http://%s:%d/".formatted(NodeConfig.HOST, server.getAddress().getPort());
   }
 
-  static String lines(List<Map<String, Object>> records) throws IOException {
+  static String lines(List<Map<String, Object>> records) {
     StringBuilder lines = new StringBuilder();
     for (Map<String, Object> record : records) {
       lines.append(JSON.writeValueAsString(record)).append('\n');
@@ -85,7 +85,7 @@ final class TheatreServer {
         .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8)).orElse("");
   }
 
-  private static ConsoleFile json(Object document) throws IOException {
+  private static ConsoleFile json(Object document) {
     return new ConsoleFile(JSON_TYPE, JSON.writeValueAsBytes(document));
   }
 
