@@ -124,7 +124,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/TokenEntry'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '409': {$ref: '#/components/responses/Conflict', description: 'A key or token has this id, or the cluster is below level 7.'}
+        '409': {$ref: '#/components/responses/Conflict', description: A key or token has this id.}
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/access/{name}/tokens/{token}:

@@ -384,7 +384,7 @@ components:
       required: [lastBackup]
       properties:
         lastBackup: {type: string, format: date-time}
-        lacks: {type: array, maxItems: 1024, items: {type: string}, description: The parts that it has left out. Needs level 4.}
+        lacks: {type: array, maxItems: 1024, items: {type: string}, description: The parts that it has left out.}
     BackupPin:
       type: object
       required: [lifetimeMillis]

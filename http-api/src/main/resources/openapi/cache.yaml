@@ -26,7 +26,6 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CacheHoldResult'}
-        '409': {$ref: '#/components/responses/Conflict', description: The cluster is at level 1.}
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: awaitCacheHold

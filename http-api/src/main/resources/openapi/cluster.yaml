@@ -299,7 +299,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The check has failed, and `check` says why. Or the cluster is below level 5.
+          description: The check has failed, and `check` says why.
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: followCheck
@@ -325,7 +325,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The check has failed, and `check` says why. Or the cluster is below level 5.
+          description: The check has failed, and `check` says why.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/checks:
@@ -717,7 +717,7 @@ components:
         zone: {type: string, description: Empty if it has none.}
         conditions:
           type: array
-          description: What is wrong with a node that runs. Below level 5, only the responding node reports any.
+          description: What is wrong with a node that runs.
           items: {$ref: '#/components/schemas/NodeCondition'}
         witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes omit the field.'}
     NodeCondition:
@@ -860,11 +860,11 @@ components:
         lastIndex: {type: integer, format: int64}
         snapshotIndex: {type: integer, format: int64}
         memoryBytes:
-          type: [integer, 'null']
+          type: integer
           format: int64
-          description: Its state in the heap. Both sizes are null until the node has learned the cluster's level from `meta`.
+          description: Its state in the heap.
         diskBytes:
-          type: [integer, 'null']
+          type: integer
           format: int64
           description: The files of its records on disk, without its log. 0 if all its records are in memory.
     LeaderRequest:
@@ -1009,7 +1009,6 @@ components:
         id: {type: string}
         okToStop: {type: boolean}
         reasons: {type: array, items: {type: string}, description: Why the node must not stop now.}
-        detail: {type: string, description: A warning below level 5. There the other nodes cannot learn of a yes.}
     ReclaimResult:
       type: object
       required: [id, reclaimed]
@@ -1030,7 +1029,7 @@ components:
           items: {type: string}
         unaskedNodes:
           type: array
-          description: Below level 5, all nodes except the responding one.
+          description: All other nodes, until an old cluster has reached level 7.
           items: {type: string}
         ports:
           type: array
@@ -1054,7 +1053,7 @@ components:
           items: {$ref: '#/components/schemas/TopRow'}
         throttled:
           type: array
-          description: The users whose requests have waited for admission, by their total wait. Below level 6, only at the responding node.
+          description: The users whose requests have waited for admission, by their total wait.
           items: {$ref: '#/components/schemas/TopThrottled'}
     TopThrottled:
       type: object
@@ -1112,7 +1111,7 @@ components:
           type: array
           description: The latest 50, the newest first.
           items: {$ref: '#/components/schemas/ClusterEvent'}
-        complete: {type: boolean, description: 'False below level 3, where only the responding node is asked.'}
+        complete: {type: boolean, description: 'False until an old cluster has reached level 7. Only the responding node is asked then.'}
     RunningNode:
       type: object
       required: [id, version, uptimeMillis]

@@ -211,7 +211,7 @@ paths:
           description: The version is missing or a delete marker, the object with that ETag was deleted, or the file store is disabled.
         '409':
           $ref: '#/components/responses/Problem'
-          description: Versioning is not enabled, the old version was removed during the request, or the cluster is below level 4.
+          description: Versioning is not enabled, or the old version was removed during the request.
         '412':
           $ref: '#/components/responses/Problem'
           description: The current version does not match `etag`.

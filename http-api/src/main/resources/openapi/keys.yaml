@@ -146,7 +146,7 @@ paths:
         '409':
           $ref: '#/components/responses/WriteConflict'
           description: |
-            The value is not a number, the sum overflows, the cluster is at level 1, or the sequence number is outdated.
+            The value is not a number, the sum overflows, or the sequence number is outdated.
         '412':
           $ref: '#/components/responses/ConditionFailed'
           description: The sum would pass a bound. The problem has the current `value`.
@@ -192,7 +192,7 @@ paths:
               schema: {$ref: '#/components/schemas/KeyPage'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: With `checkable`, too many keys in a row are not valid UTF-8. With `reverse`, the cluster is at level 1.
+          description: With `checkable`, too many keys in a row are not valid UTF-8.
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: deleteKeys
@@ -221,7 +221,7 @@ paths:
               schema: {$ref: '#/components/schemas/DeletedPage'}
         '409':
           $ref: '#/components/responses/WriteConflict'
-          description: The cluster is at level 1, or the sequence number is outdated.
+          description: The sequence number is outdated.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/batch:

@@ -60,7 +60,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound', description: The table is being dropped.}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The table would have over 100 families, the prefix has other keys, or the cluster is at level 1.
+          description: The table would have over 100 families, or the prefix has other keys.
         '412':
           $ref: '#/components/responses/ConditionFailed'
           description: The definition has another revision.

@@ -73,7 +73,7 @@ paths:
         '200': {$ref: '#/components/responses/TreeImport'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The target exists or has no persistent parent, another import is in progress, or the cluster is below level 7.
+          description: The target exists or has no persistent parent, or another import is in progress.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/zookeeper/import/{attempt}/znodes:

@@ -94,7 +94,7 @@ public sealed interface Input {
   enum ReadMode {
     /** A majority confirms the leadership after the read has arrived (§8). */
     READ_INDEX,
-    /** The same, but a follower asks its leader for the index. All members must be at level 5. */
+    /** The same, but a follower asks its leader for the index. */
     READ_INDEX_ANYWHERE,
     /**
      * A majority confirmed the leadership less than a lease ago. This relies on clocks whose rates differ by a bounded factor (thesis §6.4.1).

@@ -20,12 +20,7 @@ public final class BucketSettings {
   }
 
   public <S extends BucketSetting> Optional<S> find(String bucket, SettingKind kind, Class<S> type) {
-    return NamespaceCalls.orBelowItsLevel(
-        () -> calls.ask(new NamespaceQuery.GetSetting(bucket, kind), NamespaceReply.Setting.class).setting().map(type::cast),
-        () -> {
-          var _ = calls.ask(new NamespaceQuery.GetBucket(bucket), NamespaceReply.Bucket.class);
-          return Optional.empty();
-        });
+    return calls.ask(new NamespaceQuery.GetSetting(bucket, kind), NamespaceReply.Setting.class).setting().map(type::cast);
   }
 
   public void put(String bucket, BucketSetting setting) {

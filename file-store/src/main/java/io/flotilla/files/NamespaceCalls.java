@@ -6,14 +6,10 @@ import io.flotilla.files.namespace.LockRights;
 import io.flotilla.files.namespace.NamespaceCommand;
 import io.flotilla.files.namespace.NamespaceQuery;
 import io.flotilla.files.namespace.NamespaceReply;
-import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** How the calls of one request reach the namespace. */
@@ -40,23 +36,7 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
   }
 
   <R extends NamespaceReply> R ask(NamespaceQuery query, Class<R> replyType) {
-    if (!isOfStranger) {
-      return namespace().ask(query, replyType);
-    }
-    return namespace().askIfKnown(new NamespaceQuery.AsStranger(query), replyType)
-        .orElseThrow(() -> Refusal.NOT_PUBLIC.because("nothing is public until the upgrade is finished"));
-  }
-
-  /** For a call that a namespace below its level can serve only in another way. */
-  static <R> R orBelowItsLevel(Supplier<R> call, Supplier<R> other) {
-    try {
-      return call.get();
-    } catch (StoreException failure) {
-      if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
-        throw failure;
-      }
-      return other.get();
-    }
+    return namespace().ask(isOfStranger ? new NamespaceQuery.AsStranger(query) : query, replyType);
   }
 
   /**
@@ -81,18 +61,15 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
 
   private <R extends NamespaceReply> R execute(NamespaceCommand command, String request,
       Optional<NamespaceCommand.Retention> retention, Class<R> replyType) {
-    return withRights(command, sent -> attempt.isEmpty() ? namespace().execute(sent, replyType)
-        : namespace().executeAttempt(new NamespaceCommand.Attempted(attempt.get().about(request), retention, sent),
-            replyType));
+    NamespaceCommand sent = withRights(command);
+    return namespace().execute(attempt.isEmpty() ? sent : new NamespaceCommand.Attempted(attempt.get().about(request), retention, sent),
+        replyType);
   }
 
-  /** Sends the command so that the namespace checks the caller's {@link LockRights}. Below level 4, it checks none. */
-  <R> R withRights(NamespaceCommand command, Function<NamespaceCommand, R> send) {
-    if (isOfAdmin || !LockRights.concern(command) || !namespace().mayBeAtLevel4()) {
-      return send.apply(command);
-    }
-    NamespaceCommand limited = new NamespaceCommand.WithoutAdmin(node.settings().complianceLimit(), command);
-    return orBelowItsLevel(() -> send.apply(limited), () -> send.apply(command));
+  /** Lets the namespace check the caller's {@link LockRights}. */
+  NamespaceCommand withRights(NamespaceCommand command) {
+    return isOfAdmin || !LockRights.concern(command) ? command
+        : new NamespaceCommand.WithoutAdmin(node.settings().complianceLimit(), command);
   }
 
   /** A node that is not ready serves nothing. Its files may belong to another namespace. */

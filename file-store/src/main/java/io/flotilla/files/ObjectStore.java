@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -76,7 +75,7 @@ public final class ObjectStore {
   }
 
   /**
-   * The store for one attempt at a call that deletes or replaces something. From level 3 on, an attempt changes nothing once a later one
+   * The store for one attempt at a call that deletes or replaces something. An attempt changes nothing once a later one
    * has ended. For buckets and aborts, a retry also gets the success of the first attempt.
    */
   public ObjectStore during(Optional<Attempt> current) {
@@ -263,7 +262,7 @@ public final class ObjectStore {
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
   public long snapshot(FolderName source, ObjectName target, Optional<Stamp> stamp) {
     NamespaceCommand.SnapshotLimits limits = node.settings().snapshotLimits();
-    long maxBytes = node.settings().maySpill() && namespace().mayBeAtLevel3() ? Long.MAX_VALUE : limits.maxTableBytes();
+    long maxBytes = node.settings().maySpill() ? Long.MAX_VALUE : limits.maxTableBytes();
     NamespaceCommand begin = new NamespaceCommand.BeginSnapshot(source, target,
         new NamespaceCommand.SnapshotLimits(limits.namesPerStep(), maxBytes, limits.outcomeKeptFor()), stamp);
     return namespace().awaitSnapshot(namespace().execute(begin, NamespaceReply.SnapshotState.class).id());
@@ -271,27 +270,14 @@ public final class ObjectStore {
 
   // Uploads in parts
 
-  /**
-   * Below level 3, an object keeps no checksum of its parts. That is no reason to refuse, because SDKs ask for one by
-   * default.
-   */
   public NamespaceReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
     NamespaceCommand.CreateUpload create = new NamespaceCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
-    Supplier<NamespaceReply.UploadInfo> plain = () -> namespace().execute(create, NamespaceReply.UploadInfo.class);
-    Supplier<NamespaceReply.UploadInfo> withTraits = () -> calls.withRights(new NamespaceCommand.UploadWithTraits(create, traits),
-        sent -> namespace().execute(sent, NamespaceReply.UploadInfo.class));
-    if (traits.equals(UploadTraits.NONE)) {
-      return plain.get();
-    }
-    return traits.traits().equals(Traits.NONE) ? NamespaceCalls.orBelowItsLevel(withTraits, plain) : withTraits.get();
+    NamespaceCommand sent = traits.equals(UploadTraits.NONE) ? create : calls.withRights(new NamespaceCommand.UploadWithTraits(create, traits));
+    return namespace().execute(sent, NamespaceReply.UploadInfo.class);
   }
 
   public UploadTraits traitsOfUpload(ObjectName name, long uploadId) {
-    return NamespaceCalls.orBelowItsLevel(() ->
-        calls.ask(new NamespaceQuery.GetUpload(name, uploadId), NamespaceReply.FoundUpload.class).traits(), () -> {
-          var _ = listParts(name, uploadId, 0, 0);
-          return UploadTraits.NONE;
-        });
+    return calls.ask(new NamespaceQuery.GetUpload(name, uploadId), NamespaceReply.FoundUpload.class).traits();
   }
 
   public NamespaceReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {

@@ -9,11 +9,9 @@ import io.flotilla.files.namespace.NamespaceQuery;
 import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.rules.VersionId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The calls that name versions. In a bucket without versioning, each object is the version {@link VersionId#NULL}.
@@ -30,41 +28,24 @@ public final class ObjectVersions {
 
   /** Begin to read an object within a few seconds. */
   public NamespaceReply.Lookup find(NamespaceQuery.GetVersion query) {
-    return NamespaceCalls.orBelowItsLevel(() -> calls.ask(query, NamespaceReply.Lookup.class), () -> {
-      if (query.id().filter(id -> !id.isNull()).isPresent()) {
-        throw Refusal.NO_SUCH_VERSION.because("%s has no version %s", query.name(), query.id().get());
-      }
-      return NamespaceReply.FoundVersion.plain(store.find(query.name()));
-    });
+    return calls.ask(query, NamespaceReply.Lookup.class);
   }
 
   /** Each page shows one moment. See {@link NamespaceQuery.ListVersions}. */
   public NamespaceReply.VersionPage list(Listing listing, Optional<VersionId> afterId) {
-    return NamespaceCalls.orBelowItsLevel(
-        () -> calls.ask(new NamespaceQuery.ListVersions(listing, afterId), NamespaceReply.VersionPage.class), () -> {
-          NamespaceReply.ObjectPage page = store.list(listing);
-          return new NamespaceReply.VersionPage(
-              page.objects().stream().map(object -> new NamespaceReply.ListedVersion(object, VersionId.NULL, true, false))
-                  .toList(),
-              page.commonPrefixes(), page.next());
-        });
+    return calls.ask(new NamespaceQuery.ListVersions(listing, afterId), NamespaceReply.VersionPage.class);
   }
 
   /** Takes up to 1,000 deletions in one step. Without a condition, a missing key or version is no error. */
   public List<NamespaceReply.Removal> delete(List<VersionDeletion> deletions, boolean bypassesGovernance) {
-    Supplier<List<NamespaceReply.Removal>> ofKeys = () ->
-        store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
     if (deletions.stream().allMatch(deletion -> deletion.id().isEmpty())) {
-      return ofKeys.get();
+      return store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
     }
-    Supplier<List<NamespaceReply.Removal>> ofVersions = () -> calls.change(
-        new NamespaceCommand.DeleteVersions(deletions, bypassesGovernance), deletions.stream().map(each -> each.deletion().condition()),
-        "delete " + deletions, NamespaceReply.Removed.class).removals();
-    boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
-    return areNull ? NamespaceCalls.orBelowItsLevel(ofVersions, ofKeys) : ofVersions.get();
+    return calls.change(new NamespaceCommand.DeleteVersions(deletions, bypassesGovernance),
+        deletions.stream().map(each -> each.deletion().condition()), "delete " + deletions, NamespaceReply.Removed.class).removals();
   }
 
-  /** Adds a copy of the version, with its headers and tags, but without its retention or legal hold. Needs level 4. */
+  /** Adds a copy of the version, with its headers and tags, but without its retention or legal hold. */
   public NamespaceReply.Stored restore(ObjectName name, NamespaceReply.FoundVersion old, Condition condition) {
     ObjectInfo info = old.info();
     NamespaceCommand.Copy copy = new NamespaceCommand.Copy(name, info.version(), info.etag(), name, info.headers(), condition);

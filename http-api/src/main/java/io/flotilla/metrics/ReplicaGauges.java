@@ -26,8 +26,8 @@ public final class ReplicaGauges {
     add(registry, "leader", "1 if this replica is the leader of its group, otherwise 0", view -> ReplicaStatus.isLeader(view.role()) ? 1 : 0);
     add(registry, "failover.waiting", "1 if this replica leads a group with a witness, and no other could take over",
         view -> view.failover().equals(Optional.of(Failover.WAITING)) ? 1 : 0);
-    add(registry, "state.memory.bytes", "size of the replica's state in the heap", view -> view.memoryBytes().orElseThrow());
-    add(registry, "state.disk.bytes", "size of the files of the replica's records on disk", view -> view.diskBytes().orElseThrow());
+    add(registry, "state.memory.bytes", "size of the replica's state in the heap", ReplicaView::memoryBytes);
+    add(registry, "state.disk.bytes", "size of the files of the replica's records on disk", ReplicaView::diskBytes);
   }
 
   /** Replaces the values of all gauges with those of these replicas, by group. Thread-safe. */

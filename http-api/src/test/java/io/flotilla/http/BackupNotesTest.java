@@ -1,7 +1,6 @@
 package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.cluster.backup.BackupNotes;
 import io.flotilla.cluster.backup.BackupNotesClient;
@@ -61,15 +60,6 @@ class BackupNotesTest {
     BackupGauges gauges = new BackupGauges(metrics, notes);
     join(gauges.refresh(Set.of(Registry.META)));
     assertThat(metrics.get("flotilla.backup.last.timestamp").gauge().value()).isZero();
-  }
-
-  @Test
-  void level3KnowsOnlyCompleteBackups() {
-    notes = new BackupNotesClient(new LocalMeta(3));
-
-    assertThatThrownBy(() -> note(2, "files")).hasMessageContaining("needs level 4");
-    assertThat(note(1).lastBackupMillis()).contains(1L);
-    assertThat(isLastPartial()).isFalse();
   }
 
   @Test

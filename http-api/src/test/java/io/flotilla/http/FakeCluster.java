@@ -6,7 +6,6 @@ import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.cluster.quota.MeteredStore;
 import io.flotilla.cluster.quota.QuotaGuard;
 import io.flotilla.cluster.quota.QuotaScope;
-import io.flotilla.codec.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ final class FakeCluster implements ClusterAdmin {
   final ClientAdmission admission = new ClientAdmission();
   final QuotaGuard quotas = new QuotaGuard(System::nanoTime);
   volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
-  volatile int folderLevel = Level.HIGHEST;
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private volatile AdminReply reply = new AdminReply.Done();
   private volatile Readiness readiness = new Readiness(List.of());
@@ -80,13 +78,13 @@ final class FakeCluster implements ClusterAdmin {
   public CompletionStage<List<GroupView>> groups() {
     return done(!knowsGroups ? List.of() : List.of(
         new GroupView("g1", Optional.of("n2"), 3, List.of("n1", "n2"), List.of("n3"),
-            List.of(new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L), Optional.empty())), true),
+            List.of(new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, 700, 9000, Optional.empty())), true),
         new GroupView("meta", Optional.empty(), 1, List.of("n1"), List.of(), List.of(), false)));
   }
 
   @Override
   public CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
-    return done(new TreeMap<>(Map.of("g1", new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L), Optional.empty()))));
+    return done(new TreeMap<>(Map.of("g1", new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, 700, 9000, Optional.empty()))));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.flotilla.http;
 
+import io.flotilla.codec.Level;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.JobClient;
-import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.JobStatus;
 import io.flotilla.mapreduce.job.JobStatus.BadRecord;
@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake job client. It records the requests and returns the replies that the test sets. */
 final class FakeJobs implements JobClient {
-  volatile int level = JobOptions.LEVEL;
+  volatile int level = Level.HIGHEST;
   /** A recorded submission. */
   record Submission(JobSpec spec, String requestId) {}
 
@@ -35,7 +35,7 @@ final class FakeJobs implements JobClient {
   void reset() {
     submissions.clear();
     cancelled.clear();
-    level = JobOptions.LEVEL;
+    level = Level.HIGHEST;
     scripted = Optional.empty();
   }
 

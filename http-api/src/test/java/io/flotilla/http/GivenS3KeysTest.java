@@ -95,14 +95,6 @@ class GivenS3KeysTest {
     assertThat(AccessLines.read(AccessLines.write(list())).tokens()).isEmpty();
   }
 
-  @Test
-  void level6RefusesThem() {
-    LocalMeta old = new LocalMeta(6);
-
-    assertThat(join(new S3KeyClient(old, new AccessClient(old)).addGiven(list(), KEY, "secret", OptionalLong.empty()))).asString()
-        .contains("need level 7");
-  }
-
   @ParameterizedTest
   @CsvSource({"app, 0123456789abcdef, true", "ap, 0123456789abcdef, false", "a/b, 0123456789abcdef, false",
       "'a,b', 0123456789abcdef, false", "äpp, 0123456789abcdef, false", "app, 0123456789abcde, false", "app, passwordpassword, false",

@@ -93,13 +93,6 @@ class JobRoutesTest {
   }
 
   @Test
-  void optionsNeedAFinishedUpgrade() {
-    server.jobs.level = JobOptions.LEVEL - 1;
-    assertThat(stream("'mapper':'m'").body()).contains("\"status\":409", "upgrade finish");
-    assertThat(submit(WORDCOUNT).statusCode()).isEqualTo(202);
-  }
-
-  @Test
   void allFieldsOfASubmissionArePassedOn() {
     submit("{\"job\":\"com.example.Job\",\"input\":[\"/a/*\",\"kv:b/\"],\"output\":\"kv:out/\",\"reducers\":10000,"
         + "\"params\":{\"y\":\"2\",\"x\":\"\"},\"jar\":\"/jobs/a.jar\"}");

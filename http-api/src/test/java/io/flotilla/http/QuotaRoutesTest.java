@@ -4,18 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.cluster.metering.QuotaClient;
-import io.flotilla.cluster.metering.QuotaPart;
-import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.quota.QuotaLimits;
 import io.flotilla.cluster.quota.QuotaReport;
 import io.flotilla.cluster.quota.QuotaUse;
 import io.flotilla.raft.machine.meter.Amount;
-import io.flotilla.raft.machine.meter.Meters;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -64,14 +59,6 @@ class QuotaRoutesTest {
     assertThat(answer.statusCode()).isEqualTo(status);
     assertThat(answer.body()).contains(text);
     assertThat(server.get("/v1/quotas").body()).doesNotContain(prefix);
-  }
-
-  @Test
-  void aClusterBelowTheLevelRefusesARestoreBeforeItsFirstQuota() {
-    BackupPart part = new QuotaPart(new QuotaClient(new LocalMeta(Meters.LEVEL - 1)));
-
-    assertThat(part.load(new BackupPart.Load(new UUID(0, 1), 0, List.of(), false, 1))).failsWithin(Duration.ofMinutes(1))
-        .withThrowableThat().withMessageContaining("quotas need level 6");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.DeletionCursor;
-import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.DeleteRange;
 import io.flotilla.kv.ScanCursor;
@@ -80,16 +79,6 @@ class RangeRoutesTest {
       assertThat(response.body()).contains("an earlier page of the same deletion");
     }
     assertThat(server.store.requests()).isEmpty();
-  }
-
-  @Test
-  void atLevelOneBothRequestsAreAConflict() {
-    server.store.answerWith(GroupReplies.NEEDS_UPGRADE);
-
-    for (HttpResponse<String> response : List.of(delete("prefix=a"), server.get("/v1/kv?reverse=true"))) {
-      assertThat(response.statusCode()).isEqualTo(409);
-      assertThat(response.body()).contains("flotilla upgrade finish", "not-applied");
-    }
   }
 
   @ParameterizedTest

@@ -109,7 +109,6 @@ class RegisterRoutesTest {
     assertThat(leftOutAfter(new RegisterReply.Listed(List.of("site"), List.of("n1"), 1))).contains("registers");
     assertThat(leftOutAfter(new RegisterReply.NotApplied(RegisterReply.Reason.NO_QUORUM))).contains("registers");
     assertThat(leftOutAfter(new RegisterReply.Listed(List.of(), List.of("n1"), 1))).isEmpty();
-    assertThat(leftOutAfter(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW))).isEmpty();
   }
 
   private Optional<String> leftOutAfter(RegisterReply listed) {

@@ -32,7 +32,7 @@ import tools.jackson.databind.ObjectMapper;
 class S3KeysTest {
   private static final Permissions LOGS = new Permissions(List.of(), List.of("s3://logs/"), false, false, false);
 
-  private final LocalMeta meta = new LocalMeta(2);
+  private final LocalMeta meta = new LocalMeta(7);
   private final AccessClient access = new AccessClient(meta);
   private final List<GroupRequest> sent = new ArrayList<>();
   private final S3KeyClient keys = new S3KeyClient(request -> {
@@ -113,14 +113,6 @@ class S3KeysTest {
     assertThat(port.find(id)).isPresent();
     assertThat(port.find("not/an/id")).isEmpty();
     assertThatThrownBy(() -> port.find(S3KeyClient.newId())).isInstanceOf(IOException.class);
-  }
-
-  @Test
-  void level1RefusesKeysAndIsNeverAskedForSecrets() throws IOException {
-    LocalMeta old = new LocalMeta(1);
-    assertThat(join(new S3KeyClient(old, new AccessClient(old)).create(list(), key, secret)))
-        .isEqualTo(new AdminReply.Conflict("S3 keys need level 2, but the cluster is at level 1; run: flotilla upgrade finish"));
-    assertThat(portOf(old).find(id)).isEmpty();
   }
 
   @Test

@@ -6,12 +6,10 @@ import org.junit.jupiter.api.Test;
 
 class StopRoutesTest {
   @Test
-  void aPermissionSaysIfOtherNodesCannotLearnOfIt() {
+  void onlyTheNodeItselfGivesThePermission() {
     try (TestServer server = new TestServer("")) {
-      assertThat(server.send("POST", "/v1/nodes/n1/prepare-stop", "").body()).contains("\"okToStop\":true").doesNotContain("detail");
-
-      server.cluster.folderLevel = 4;
-      assertThat(server.send("POST", "/v1/nodes/n1/prepare-stop", "").body()).contains("\"okToStop\":true", "one node at a time");
+      assertThat(server.send("POST", "/v1/nodes/n1/prepare-stop", "").body()).contains("\"okToStop\":true");
+      assertThat(server.send("POST", "/v1/nodes/n2/prepare-stop", "").body()).contains("\"status\":503", "this is n1");
     }
   }
 }

@@ -2,7 +2,6 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.codec.Level;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.row.Family;
@@ -279,18 +278,6 @@ class TableRoutesTest {
         default -> send(server, "GET", "web/rows?" + text, "");
       };
       assertThat(answer.statusCode()).as("%s: %s", text, answer.body()).isIn(200, 201, 400);
-    }
-  }
-
-  @Test
-  void level1RefusesToCreateATable() {
-    try (TestServer old = new TestServer("flotilla.kv.request-timeout = 1s")) {
-      old.group.useLevel(Level.FIRST);
-      HttpResponse<String> answer = send(old, "PUT", "web", WEB);
-
-      assertThat(answer.statusCode()).isEqualTo(409);
-      assertThat(answer.body()).contains("flotilla upgrade finish");
-      assertThat(keys(old, "tables/")).isEmpty();
     }
   }
 

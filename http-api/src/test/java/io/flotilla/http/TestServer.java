@@ -85,7 +85,6 @@ import io.flotilla.net.Memory;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.traffic.ClientPort;
 import io.flotilla.traffic.RequestListener;
@@ -171,7 +170,7 @@ final class TestServer implements AutoCloseable {
       LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock, RequestListener requests) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config, ProcessLimits.ofProcess(), new ConnectionPool(new Memory(256 << 20, 256 << 20)));
-    GroupClient meta = new LocalMeta(2);
+    GroupClient meta = new LocalMeta(Level.HIGHEST);
     AccessClient access = new AccessClient(meta);
     Users users = new Users(settings.access().mode(), Secrets.hash(LOCAL_TOKEN), access::copy, InstantSource.system());
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock,
@@ -221,15 +220,15 @@ final class TestServer implements AutoCloseable {
         HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
-        new QuotaRoutes(new QuotaClient(new LocalMeta(Meters.LEVEL)), cluster.quotas, FakeCluster::obstacleTo, http.bodies()).routes(),
+        new QuotaRoutes(new QuotaClient(new LocalMeta(Level.HIGHEST)), cluster.quotas, FakeCluster::obstacleTo, http.bodies()).routes(),
         new SpaceRoutes("n1", () -> new AdminReply.Done().now()).routes(),
-        new StopRoutes("n1", () -> CompletableFuture.completedFuture(Optional.of(List.of())), () -> cluster.folderLevel).routes(),
+        new StopRoutes("n1", () -> CompletableFuture.completedFuture(Optional.of(List.of()))).routes(),
         new LogLevelRoutes("n1", Optional.of(new FakeLogLevels()), http.bodies()).routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(questions), http.bodies()).routes(),
         FakeChecks.routes(),
-        new UpgradeRoutes(new Upgrades(questions, NO_GROUPS)).routes(),
+        new UpgradeRoutes(new Upgrades(questions, NO_GROUPS, Level.HIGHEST)).routes(),
         new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
         new OperationsRoutes(cluster, Optional::empty, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),

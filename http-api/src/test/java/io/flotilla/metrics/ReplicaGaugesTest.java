@@ -18,7 +18,7 @@ class ReplicaGaugesTest {
 
   @Test
   void theGaugesShowEachReplicaOfThisNode() {
-    gauges.show(Map.of("g1", new ReplicaView("n2", "leader", 4, 91, 90, 93, 80, Optional.of(700L), Optional.of(9000L), Optional.empty())));
+    gauges.show(Map.of("g1", new ReplicaView("n2", "leader", 4, 91, 90, 93, 80, 700, 9000, Optional.empty())));
     assertThat(value("term", "g1")).isEqualTo(4);
     assertThat(value("commit.index", "g1")).isEqualTo(91);
     assertThat(value("last.applied", "g1")).isEqualTo(90);
@@ -50,7 +50,7 @@ class ReplicaGaugesTest {
   }
 
   private static ReplicaView replica(String role, long term) {
-    return new ReplicaView("n2", role, term, 1, 1, 1, 0, Optional.of(0L), Optional.of(0L), Optional.empty());
+    return new ReplicaView("n2", role, term, 1, 1, 1, 0, 0, 0, Optional.empty());
   }
 
   private double value(String name, String group) {

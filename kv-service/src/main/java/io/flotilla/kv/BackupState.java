@@ -17,9 +17,6 @@ import java.util.UUID;
 public record BackupState(int level, long revision, List<KeyRange> served, Contents contents, Optional<Hold> hold,
     Optional<Restore> restore) {
   public static final RecordCodec<BackupState> CODEC = RecordCodec.of(BackupState.class);
-  /** The first level with backups. */
-  public static final int LEVEL = 2;
-
   /**
    * What is in the group.
    *

@@ -4,25 +4,15 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.codec.MalformedException;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Translates the router's replies into those of the store. */
 public final class GroupReplies {
-  public static final KvReply NEEDS_UPGRADE =
-      new KvReply.Conflict("the request needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
   public static final KvReply STAMP_REUSED =
       new KvReply.Conflict("the session has used this sequence number for another write; send this one with a higher number");
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
-  /** How a group at level 1 refuses the requests of level 2: their interface and name. Older nodes send the same bytes. */
-  private static final List<byte[]> REQUEST_IS_UNKNOWN = Stream.of(
-          "Write Add", "Operation Add", "Write DeleteRange", "Read ReverseScan", "KvQuery ReverseScan",
-          "Write MutateRow", "Read ReadRows", "KvQuery ReadRows")
-      .map(request -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + request))).toList();
-
   private static final byte[] FAILED = KvResult.CODEC.encode(new KvReply.Failed());
 
   private GroupReplies() {}
@@ -32,19 +22,8 @@ public final class GroupReplies {
     return Arrays.equals(result, FAILED);
   }
 
-  /** Whether the group has refused a command because of its level. */
-  public static boolean needsUpgrade(GroupReply reply) {
-    for (byte[] refusal : REQUEST_IS_UNKNOWN) {
-      if (reply instanceof GroupReply.Answered(var result) && Arrays.equals(refusal, result)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   public static KvResult resultOf(GroupRequest request, GroupReply reply) {
     return switch (reply) {
-      case GroupReply.Answered _ when needsUpgrade(reply) -> NEEDS_UPGRADE;
       case GroupReply.Answered(var result) -> decode(result);
       case GroupReply.NotApplied(var reason) -> new KvReply.Unavailable(reasonOf(reason));
       case GroupReply.TooLarge(var maxBytes) -> new KvReply.TooLarge(request.payload().length, maxBytes);

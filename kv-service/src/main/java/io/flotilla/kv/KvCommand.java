@@ -4,7 +4,6 @@ import io.flotilla.cluster.client.KeptReply;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.meter.MeterCommand;
-import io.flotilla.raft.machine.meter.Meters;
 
 /** A command in the log of a group that serves keys. */
 public sealed interface KvCommand
@@ -39,6 +38,6 @@ public sealed interface KvCommand
   record RaiseRevision(long revision) implements KvCommand {}
 
   /** The reply is empty. */
-  @Since(Meters.LEVEL)
+  @Since(6)
   record ChangeMeters(MeterCommand command) implements KvCommand {}
 }

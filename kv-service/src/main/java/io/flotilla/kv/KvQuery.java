@@ -2,7 +2,6 @@ package io.flotilla.kv;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 
 /** A query to a group that serves keys. */
 public sealed interface KvQuery
@@ -10,6 +9,6 @@ public sealed interface KvQuery
   RecordCodec<KvQuery> CODEC = RecordCodec.of(KvQuery.class);
 
   /** The reply is the group's {@code Readings}. */
-  @Since(Meters.LEVEL)
+  @Since(6)
   record GetMeters() implements KvQuery {}
 }

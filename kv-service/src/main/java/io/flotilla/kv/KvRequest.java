@@ -169,7 +169,7 @@ public sealed interface KvRequest {
 
   /**
    * Like its page, but ends before the first key that was changed after {@code revision}. So it cannot delete what was
-   * written later, however late it arrives. A group below level 3 refuses it as {@link KvReply.Invalid}.
+   * written later, however late it arrives.
    *
    * @param revision must come from {@link GetRevision}, and the page must lie in the range of that reply
    */

@@ -130,7 +130,7 @@ final class FileFrontend implements ServiceFrontend {
   private S3Port openS3Port(FileService files, S3Access keys, S3Events events, NodeContext node, HttpContext http) {
     try {
       return new S3Port(s3.orElseThrow(), http.settings().access().hosts(), files.objects(), keys, new FileHealth(node, files, keys), events,
-          node.requests(), node.admission()::isOpen, node::folderLevel);
+          node.requests(), node.admission()::isOpen);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

@@ -139,7 +139,7 @@ final class JobFrontend implements ServiceFrontend {
     TaskEnvironment environment = new TaskEnvironment(settings, id, folder, store, () -> diskFloor(node));
     try {
       return new NodeTaskRunner(client, environment, PrivateFolders.create(dataFolder.resolve(JAR_JOBS)),
-          () -> capacity(node, memoryBytes).taskMemoryBytes(), node::folderLevel);
+          () -> capacity(node, memoryBytes).taskMemoryBytes());
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }

@@ -121,7 +121,6 @@ final class NodeWiring {
     startQuotas(node);
     TopSurvey.serve(node);
     Chronicler.start(core, BuildInfo.version());
-    core.awaitFirstRaise();
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     node.reclaimer().orElseThrow().start();
@@ -245,7 +244,7 @@ final class NodeWiring {
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
-        new StopRoutes(permit.self(), permit::request, core.context()::folderLevel).routes(),
+        new StopRoutes(permit.self(), permit::request).routes(),
         new LogLevelRoutes(core.context().self().id(), ProcessLog.levels(system), http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),

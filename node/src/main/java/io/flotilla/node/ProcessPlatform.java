@@ -120,7 +120,7 @@ final class ProcessPlatform implements Platform {
   @Override
   public Reachability watchNodes(NodeContext node, NodeGate gate) {
     AtomicReference<Set<String>> reachable = new AtomicReference<>(Set.of());
-    node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.identity().peers(), level::level, node.directory(),
+    node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.identity().peers(), node.directory(),
         node.groups(), reachable::set)), "cluster-members");
     Predicate<String> isReachable = address -> reachable.get().contains(address);
     node.spawn(LinkWatch.create(() -> node.directory().latest().addresses().values(), isReachable), LinkWatch.NAME);

@@ -43,7 +43,7 @@ class ClusterMembersTest {
       testKit = ActorTestKit.create(NodeSettings.SYSTEM,
           ConfigFactory.parseMap(Map.of("pekko.remote.artery.canonical.port", port)).withFallback(settings));
       GroupClient noMeta = _ -> CompletableFuture.completedFuture(new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
-      testKit.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> peers, () -> 2, new ClusterDirectory(ClusterView.EMPTY), noMeta,
+      testKit.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> peers, new ClusterDirectory(ClusterView.EMPTY), noMeta,
           now -> reachable = now)));
       members.add(this);
     }

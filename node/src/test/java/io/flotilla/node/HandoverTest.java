@@ -80,7 +80,7 @@ class HandoverTest {
   }
 
   private static ReplicaView replica(String node, long lastIndex) {
-    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0, Optional.empty(), Optional.empty(), Optional.empty());
+    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0, 0, 0, Optional.empty());
   }
 
   private static Map<String, NodeAnswer<List<NodeCondition>>> answers(NodeAnswer<List<NodeCondition>> ofN3) {

@@ -99,7 +99,7 @@ class CounterServiceTest {
   }
 
   @Test
-  void anUpgradedClusterGetsTheGroupOnceItsUpgradeIsFinished() {
+  void anOldClusterGetsTheGroupAfterItsRaise() {
     try (World world = World.of(1)) {
       ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0);
       world.nodes().forEach(node -> cluster.install(node.id(), Installation.of(node.id()).withHighestLevel(1)));
@@ -111,10 +111,6 @@ class CounterServiceTest {
         node.crash();
         node.start();
       }
-      world.advance(Duration.ofSeconds(20));
-      assertThat(cluster.whyNotReady("n3")).singleElement().asString().contains(GROUP, "run: flotilla upgrade finish");
-
-      cluster.expectDone(LIMIT, () -> cluster.upgrades("n1").finish());
       awaitReady(world, cluster);
       cluster.expectAllWrites("n2", LIMIT);
     }

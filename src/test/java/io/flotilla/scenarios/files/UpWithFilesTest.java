@@ -3,8 +3,6 @@ package io.flotilla.scenarios.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.persistence.DataDirectory;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -91,18 +89,6 @@ class UpWithFilesTest {
           .contains("port %d, for S3 clients on n1, is in use".formatted(port), "--s3-port");
     }
     assertThat(home.resolve(".flotilla/cluster.json")).doesNotExist();
-  }
-
-  @Test
-  void aClusterAtLevel1StaysUnchanged() throws IOException, InterruptedException {
-    Path folder = home.resolve(".flotilla");
-    DataDirectory.open(folder.resolve("n1"), "n1").close();
-    ClusterPlan plan = ClusterPlan.founding(1, 1).whenFormed();
-    plan.write(folder);
-    int port = LocalCluster.freePorts(2);
-    assertThat(Cli.run(home, "up", "--detach", "--nodes=1", "--s3-port=" + port, "--http-port=" + (port + 1)).err())
-        .contains("Files need level 2", "upgrade finish");
-    assertThat(ClusterPlan.read(folder)).contains(plan);
   }
 
   /** Repeats the command until it succeeds, because an election may come at any time. */

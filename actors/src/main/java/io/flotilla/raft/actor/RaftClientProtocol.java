@@ -89,10 +89,8 @@ public final class RaftClientProtocol {
      * @param floor the highest index that the node has seen. A replica that has not committed it makes the query linearizable
      * @param isLocal whether the replica is on that node, and is asked instead of the leader. It refuses if it has not caught up
      */
-    @Since(IndexedRead.LEVEL)
+    @Since(5)
     record IndexedRead(Read read, long floor, boolean isLocal) implements Request {
-      public static final int LEVEL = 5;
-
       @Override
       public long requestId() {
         return read.requestId();

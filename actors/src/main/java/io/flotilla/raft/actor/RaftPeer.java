@@ -84,7 +84,6 @@ public final class RaftPeer {
 
   public record GetStatus(ActorRef<ReplicaStatus> replyTo) implements Command {}
 
-  /** Send this to another node only if the cluster is at level 2. An older program does not know it. */
   @Since(2)
   public record GetSizedStatus(ActorRef<SizedStatus> replyTo) implements Command {}
 

@@ -5,7 +5,7 @@ import io.flotilla.raft.Failover;
 import java.util.Optional;
 
 /**
- * A replica's status, with what level 2 adds to it.
+ * A replica's status, with its size and its failover.
  *
  * @param diskBytes how much of {@link ReplicaStatus#stateSizeBytes} is in the files of its records
  * @param failover empty unless the replica leads a group with a witness

@@ -1,7 +1,6 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.CheckEntry;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,17 +13,17 @@ public sealed interface StateHash {
   /** That of the check's entry in the log. */
   long index();
 
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record Hashing(long index, long bytes) implements StateHash {}
 
   /** {@code parts} has the hash of each part by its name. */
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record Hashed(long index, long bytes, SortedMap<String, String> parts) implements StateHash {
     public Hashed {
       parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
     }
   }
 
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record NotHashed(long index, String reason) implements StateHash {}
 }

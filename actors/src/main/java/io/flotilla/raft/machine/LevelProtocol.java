@@ -42,7 +42,7 @@ public final class LevelProtocol {
     return new byte[] {TAG, (byte) level};
   }
 
-  static boolean isTagged(byte[] content) {
+  public static boolean isTagged(byte[] content) {
     return content.length > 0 && content[0] == TAG;
   }
 }

@@ -1,7 +1,5 @@
 package io.flotilla.backup.save;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.Origin;
 import io.flotilla.backup.calls.BackupChoice;
@@ -9,7 +7,6 @@ import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.order.PartSaver;
 import io.flotilla.backup.order.Saving;
 import io.flotilla.cluster.access.AccessClient;
-import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.node.BackupPart;
@@ -63,9 +60,7 @@ public final class NodeBackups {
 
   /** Changes nothing. */
   public CompletionStage<Plan> plan(BackupChoice choice) {
-    CompletionStage<?> level =
-        choice.parts().isPresent() ? new BackupNotesClient(node.groups).requireLevel() : completedFuture(null);
-    return level.thenCompose(_ -> parts.survey()).thenApply(survey -> {
+    return parts.survey().thenApply(survey -> {
       List<BackupPart> chosen = parts.chosen(choice.parts().orElse(List.of()), survey);
       if (!choice.keysOnly()) {
         requireAllGroups(chosen);

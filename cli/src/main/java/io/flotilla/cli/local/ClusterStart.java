@@ -43,9 +43,6 @@ final class ClusterStart {
     leaveOut(refused.stream().map(LocalNode::id).toList());
     cluster.stop(refused, err::println);
     all.removeAll(refused);
-    if (!plan.formed() && !FirstLevel.awaitRaise(all, cluster.folder())) {
-      err.println("The cluster is ready, but its newer features are still off; 'upgrade' shows why.");
-    }
     return all;
   }
 

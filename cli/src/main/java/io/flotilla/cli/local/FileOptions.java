@@ -2,13 +2,9 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.NodeConfig;
-import io.flotilla.codec.Level;
 import io.flotilla.node.NodeMain;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
-import io.flotilla.work.CommandFailedException;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -19,8 +15,6 @@ import picocli.CommandLine.ParameterException;
 final class FileOptions {
   private static final String ENABLED = "flotilla.files.enabled";
   private static final int MAX_PORT = SettingsReader.MAX_PORT - UpCommand.MAX_NODES;
-  private static final int NEEDED_LEVEL = 2;
-
   @Option(names = "--files", description = "also store files and serve S3 clients, now and at each later start")
   private boolean files;
 
@@ -60,13 +54,5 @@ final class FileOptions {
 
   static boolean areOn(ClusterPlan plan) {
     return plan.settings().containsKey(ENABLED) && S3Settings.isOn(NodeMain.setting(ENABLED, plan.settings().get(ENABLED)));
-  }
-
-  /** At an earlier level, nodes with files would never become ready. A new cluster raises its level by itself. */
-  static void requireLevel(Path folder, ClusterPlan plan) throws IOException {
-    if (FirstLevel.staysBelow(NEEDED_LEVEL, folder, plan)) {
-      throw new CommandFailedException(("Files need level %d, but the cluster in %s is at level %d. Nothing was changed. Start it "
-          + "without --files, and run 'upgrade finish'. Then run 'down' and 'up --files'.").formatted(NEEDED_LEVEL, folder, Level.FIRST));
-    }
   }
 }

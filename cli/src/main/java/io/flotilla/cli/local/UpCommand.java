@@ -9,7 +9,6 @@ import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
-import io.flotilla.etcd.EtcdService;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.MachineMemory;
 import io.flotilla.node.NodeMain;
@@ -239,13 +238,9 @@ public final class UpCommand implements Callable<Integer> {
       Ports.requireFree(Ports.Choice.ZOOKEEPER, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
     if (settings.containsKey(EtcdSettings.PORT)) {
-      requireLevelOfEtcd(cluster.folder(), plan);
       Ports.requireFree(Ports.Choice.ETCD, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
     boolean hasFiles = FileOptions.areOn(plan);
-    if (hasFiles && before.filter(FileOptions::areOn).isEmpty()) {
-      FileOptions.requireLevel(cluster.folder(), plan);
-    }
     if (hasFiles) {
       Ports.requireFree(Ports.Choice.S3, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
@@ -313,14 +308,6 @@ public final class UpCommand implements Callable<Integer> {
       settings.put(key, chosen.toString());
     } else if (isWanted && !hasPort) {
       settings.putIfAbsent(key, Integer.toString(usual));
-    }
-  }
-
-  private static void requireLevelOfEtcd(Path folder, ClusterPlan plan) throws IOException {
-    if (FirstLevel.staysBelow(EtcdService.LEVEL, folder, plan)) {
-      throw new CommandFailedException(("etcd's API needs level %d, but the cluster in %s has a lower one. Nothing was changed. Start it "
-          + "without --etcd, and run 'upgrade finish'. Then run 'down' and 'up --etcd'.")
-              .formatted(EtcdService.LEVEL, folder));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.codec.Level;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,9 +30,6 @@ final class WitnessRules {
       require(dataNodes == DATA_ZONES || !zones.isEmpty(),
           "--witness with %d data nodes needs --zones, such as a,b,c: a witness only decides between two zones", dataNodes);
       before.ifPresent(earlier -> requireSameZones(earlier, plan, removed));
-      require(!FirstLevel.staysBelow(Level.FIRST + 1, folder, plan),
-          "A witness needs level 2, but the cluster in %s is at level 1. Nothing was "
-          + "changed. Start it without --witness, and run 'upgrade finish'. Then run 'up --witness'.", folder);
     }
   }
 

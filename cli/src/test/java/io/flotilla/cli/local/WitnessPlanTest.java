@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.persistence.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,13 +52,6 @@ class WitnessPlanTest {
   void aWitnessDoesNotTakeTheZoneOfADataNode() throws IOException {
     up(3, false, ZONES);
     assertThatThrownBy(() -> up(null, true, "")).hasMessageContaining("would move n3 from zone c to a");
-  }
-
-  @Test
-  void aClusterAtLevelOneIsRefused() throws IOException {
-    up(2, false, "");
-    DataDirectory.open(folder.resolve("n1"), "n1").close();
-    assertThatThrownBy(() -> up(null, true, "")).hasMessageContaining("upgrade finish");
   }
 
   /** Plans like {@code up}, and returns the nodes with their zones. */

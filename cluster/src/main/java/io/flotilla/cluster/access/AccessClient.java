@@ -97,7 +97,7 @@ public final class AccessClient {
   }
 
   private CompletionStage<Optional<AccessList>> send(GroupRequest.Kind kind, byte[] payload) {
-    return section.send(kind, payload, AccessList.CODEC::decodeTrusted).thenApply(reply -> reply.ifAnswered().flatMap(this::keep));
+    return section.send(kind, payload, AccessList.CODEC::decodeTrusted).thenApply(reply -> reply.flatMap(this::keep));
   }
 
   private synchronized Optional<AccessList> keep(AccessList list) {

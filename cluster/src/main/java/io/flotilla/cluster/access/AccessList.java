@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param number grows by one with each change
  * @param tokens by what a node looks up for a request. That is the hash of a bearer token, which itself is stored nowhere, or
  *     the slot of an S3 key, under which {@link S3Secrets} has its secret. A slot is the key's id, a slash and a random
- *     generation, so an id that is used again never finds its former secret. Below level 7, it is only the id
+ *     generation, so an id that is used again never finds its former secret. The slot of a key from before 1.5.0 is only the id
  */
 public record AccessList(long number, SortedMap<String, Permissions> names, SortedMap<String, Token> tokens) {
   public static final RecordCodec<AccessList> CODEC = RecordCodec.of(AccessList.class);

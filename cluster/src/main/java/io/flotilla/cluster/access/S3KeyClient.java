@@ -9,7 +9,6 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.SectionClient;
-import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -37,9 +36,6 @@ public final class S3KeyClient {
   private static final int ID_DIGITS = 18;
   private static final int SECRET_DIGITS = 40;
   private static final int GENERATION_DIGITS = 16;
-  /** Earlier levels keep a secret under its key's id, so they must never use an id twice. */
-  private static final int LEVEL_OF_GIVEN_KEYS = 7;
-
   private final SectionClient section;
   private final AccessClient access;
   /** By slot. */
@@ -65,7 +61,7 @@ public final class S3KeyClient {
 
   /** Adds a new or restored key to the list that was read, or to a newer one. A key with its id stays as it is. */
   public CompletionStage<AdminReply> create(AccessList read, AccessList.Token key, String secret) {
-    return add(read, key, secret, !isId(key.id()), list -> list.s3Key(key.id()).map(_ -> new AdminReply.Done()));
+    return add(read, key, secret, list -> list.s3Key(key.id()).map(_ -> new AdminReply.Done()));
   }
 
   /**
@@ -74,7 +70,7 @@ public final class S3KeyClient {
    * @param asOf the number of the only list that may get the key. Otherwise a late copy of the request could bring back a revoked secret
    */
   public CompletionStage<AdminReply> addGiven(AccessList read, AccessList.Token key, String secret, OptionalLong asOf) {
-    return add(read, key, secret, true, list -> {
+    return add(read, key, secret, list -> {
       Optional<AccessList.Token> same = list.tokens().values().stream().filter(token -> token.id().equals(key.id())).findFirst();
       if (same.isPresent()) {
         return Optional.of(new AdminReply.Conflict("the user %s has a key or token with this id; to change the secret, revoke it first"
@@ -93,13 +89,10 @@ public final class S3KeyClient {
     }
   }
 
-  private CompletionStage<AdminReply> add(AccessList read, AccessList.Token key, String secret, boolean isGiven,
+  private CompletionStage<AdminReply> add(AccessList read, AccessList.Token key, String secret,
       Function<AccessList, Optional<AdminReply>> instead) {
-    CompletionStage<SectionReply<Integer>> usable = isGiven ? section.level(LEVEL_OF_GIVEN_KEYS) : section.level();
-    return RegistryChanges.with(isGiven ? "imported S3 keys need" : "S3 keys need", usable, level -> {
-      String slot = level < LEVEL_OF_GIVEN_KEYS ? key.id() : key.id() + "/" + Secrets.create().substring(0, GENERATION_DIGITS);
-      return add(read, new Addition(key, slot, secret, instead));
-    });
+    String slot = key.id() + "/" + Secrets.create().substring(0, GENERATION_DIGITS);
+    return add(read, new Addition(key, slot, secret, instead));
   }
 
   /** Each attempt stores the secret again, because the change that came first may have dropped it. */
@@ -169,6 +162,6 @@ public final class S3KeyClient {
   }
 
   private CompletionStage<Optional<S3Secrets>> send(GroupRequest.Kind kind, byte[] payload) {
-    return section.send(kind, payload, S3Secrets.CODEC::decodeTrusted).thenApply(SectionReply::ifAnswered);
+    return section.send(kind, payload, S3Secrets.CODEC::decodeTrusted);
   }
 }

@@ -61,7 +61,6 @@ public interface ClusterAdmin {
       String zone, List<ConditionView> conditions) {
     static final String UP = "up";
 
-
     public boolean isWitness() {
       return PeerId.isWitness(id);
     }
@@ -103,14 +102,14 @@ public interface ClusterAdmin {
   }
 
   /**
-   * One replica. Both sizes are empty if this node has not learned the cluster's level yet.
+   * One replica.
    *
    * @param memoryBytes its state in the heap, with the latest changes of its records on disk
    * @param diskBytes the files of its records on disk, without its log; 0 if all records are in memory
    * @param failover present only at the leader of a group with a witness
    */
   record ReplicaView(String node, String role, long term, long commitIndex, long lastApplied, long lastIndex,
-      long snapshotIndex, Optional<Long> memoryBytes, Optional<Long> diskBytes, Optional<Failover> failover) {}
+      long snapshotIndex, long memoryBytes, long diskBytes, Optional<Failover> failover) {}
 
   /**
    * Whether the node is ready.

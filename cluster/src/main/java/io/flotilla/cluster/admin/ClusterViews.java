@@ -12,7 +12,6 @@ import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
 import io.flotilla.cluster.admin.WriteNeeds.PolledGroup;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager;
@@ -24,7 +23,6 @@ import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.codec.Level;
 import io.flotilla.raft.Failover;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftPeer;
@@ -52,19 +50,15 @@ final class ClusterViews {
 
   private final NodeQuestions questions;
   private final RegistryClient meta;
-  private final LevelClient levels;
   private final ActorRef<GroupManager.Command> manager;
   private final Reachability reachability;
   private final ClusterHealth health;
   private final ChunkMeter chunks;
-  /** Whether the cluster is known to have left level 1. A level never falls. */
-  private volatile boolean isRaised;
 
   ClusterViews(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager, Reachability reachability,
       ClusterHealth health, ChunkMeter chunks) {
     this.questions = questions;
     this.meta = new RegistryClient(groups);
-    this.levels = new LevelClient(groups);
     this.manager = manager;
     this.reachability = reachability;
     this.health = health;
@@ -72,10 +66,10 @@ final class ClusterViews {
   }
 
   /** The reply of one replica. */
-  private record Reported(ReplicaStatus status, Optional<Long> diskBytes, Optional<Failover> failover) {
+  private record Reported(ReplicaStatus status, long diskBytes, Optional<Failover> failover) {
     ReplicaView view() {
       return new ReplicaView(status.self().node(), status.role(), status.term(), status.commitIndex(), status.lastApplied(),
-          status.lastIndex(), status.snapshotIndex(), diskBytes.map(onDisk -> status.stateSizeBytes() - onDisk), diskBytes, failover);
+          status.lastIndex(), status.snapshotIndex(), status.stateSizeBytes() - diskBytes, diskBytes, failover);
     }
   }
 
@@ -106,46 +100,18 @@ final class ClusterViews {
   }
 
   CompletionStage<List<GroupView>> groups() {
-    CompletionStage<Optional<Boolean>> raised = readIsRaised();
-    return latest().thenCompose(registry -> raised.thenCompose(known ->
-        Asks.gather(registry.groups().values().stream().map(group -> groupView(group, known)))));
+    return latest().thenCompose(registry ->
+        Asks.gather(registry.groups().values().stream().map(group -> poll(group).thenApply(replies -> groupView(group, replies)))));
   }
 
-  /** Empty if {@code meta} does not reply. */
-  private CompletionStage<Optional<Boolean>> readIsRaised() {
-    return isRaised ? completedFuture(Optional.of(true)) : levels.read(Registry.META).thenApply(level -> {
-      Optional<Boolean> raised = level.map(known -> known > Level.FIRST);
-      if (raised.orElse(false)) {
-        isRaised = true;
-      }
-      return raised;
-    });
-  }
-
-  private CompletionStage<GroupView> groupView(GroupEntry group, Optional<Boolean> known) {
-    // A witness proves the level, so its group shows the failover even while meta has no leader.
-    Optional<Boolean> raised = group.replicas().keySet().stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : known;
-    return Asks.gather(group.replicas().keySet().stream().map(node -> report(node, group.id(), raised))).thenApply(replies -> {
-      SortedMap<String, Reported> byNode = new TreeMap<>();
-      replies.stream().flatMap(Optional::stream).forEach(reply -> byNode.put(reply.status.self().node(), reply));
-      return groupView(group, byNode.values());
-    });
-  }
-
-  /** At level 1 a node may run an older program, and no replica has records on disk. */
-  private CompletionStage<Optional<Reported>> report(String node, String groupId, Optional<Boolean> raised) {
-    return raised.orElse(false) ? sizedReport(node, groupId)
-        : status(node, groupId).thenApply(reply -> reply.map(status -> new Reported(status, raised.map(_ -> 0L), Optional.empty())));
-  }
-
-  private CompletionStage<Optional<Reported>> sizedReport(String node, String groupId) {
+  private CompletionStage<Optional<Reported>> report(String node, String groupId) {
     return questions.<SizedStatus>askReplica(node, groupId, RaftPeer.GetSizedStatus::new, STATUS_LIMIT)
-        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), Optional.of(sized.diskBytes()), sized.failover())));
+        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), sized.diskBytes(), sized.failover())));
   }
 
   CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
     String self = questions.self().id();
-    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> sizedReport(self, groupId)))).thenApply(replies -> {
+    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> report(self, groupId)))).thenApply(replies -> {
       SortedMap<String, ReplicaView> byGroup = new TreeMap<>();
       replies.stream().flatMap(Optional::stream).forEach(reply -> byGroup.put(reply.status.groupId(), reply.view()));
       return byGroup;
@@ -162,11 +128,9 @@ final class ClusterViews {
     return Asks.ask(questions.system(), manager, GroupManager.GetHosted::new, STATUS_LIMIT);
   }
 
-  /** The replicas that reply. Only a group with a witness has a failover, and its cluster is never at level 1. */
+  /** The replicas that reply. */
   private CompletionStage<List<Reported>> poll(GroupEntry group) {
-    Set<String> nodes = group.replicas().keySet();
-    Optional<Boolean> raised = nodes.stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : Optional.empty();
-    return Asks.gatherPresent(nodes.stream().map(node -> report(node, group.id(), raised)));
+    return Asks.gatherPresent(group.replicas().keySet().stream().map(node -> report(node, group.id())));
   }
 
   /** The status of a replica, or empty if it does not reply in time. */
@@ -183,7 +147,11 @@ final class ClusterViews {
     return statuses.stream().filter(ReplicaStatus::isLeader).max(Comparator.comparingLong(ReplicaStatus::term));
   }
 
-  private static GroupView groupView(GroupEntry group, Collection<Reported> replies) {
+  /** A node may have answered twice, if it has taken over another node's address. */
+  private static GroupView groupView(GroupEntry group, List<Reported> all) {
+    SortedMap<String, Reported> byNode = new TreeMap<>();
+    all.forEach(reply -> byNode.put(reply.status.self().node(), reply));
+    Collection<Reported> replies = byNode.values();
     List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
     long term = statuses.stream().mapToLong(ReplicaStatus::term).max().orElse(0);
     Members members = group.inForce();

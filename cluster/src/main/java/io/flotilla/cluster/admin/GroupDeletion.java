@@ -6,7 +6,6 @@ import io.flotilla.cluster.NodeAnswer;
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.NodeEntry;
@@ -33,20 +32,18 @@ public final class GroupDeletion {
   public static final String NAME = "group-deletion";
   private static final Target<Prepare, Prepared> PREPARER = Target.always(NAME, Duration.ofSeconds(5));
 
-  @Since(RegistryCommand.AsOf.LEVEL)
+  @Since(3)
   public record Prepare(String groupId, long generation, ActorRef<Prepared> replyTo) {}
 
   /** {@code obstacle} continues a sentence that begins with the node's id. Empty: the node agrees. */
-  @Since(RegistryCommand.AsOf.LEVEL)
+  @Since(3)
   public record Prepared(Optional<String> obstacle) {}
 
   private final NodeQuestions questions;
-  private final LevelClient levels;
   private final RegistryChanges changes;
 
-  public GroupDeletion(NodeQuestions questions, LevelClient levels, RegistryChanges changes) {
+  public GroupDeletion(NodeQuestions questions, RegistryChanges changes) {
     this.questions = questions;
-    this.levels = levels;
     this.changes = changes;
   }
 
@@ -55,10 +52,7 @@ public final class GroupDeletion {
     if (!GroupKinds.isOfService(groupId)) {
       return new AdminReply.Invalid("%s is not the group of a service or an application, so its data cannot be deleted".formatted(groupId)).now();
     }
-    return RegistryChanges.with(levels.read(Registry.META), level -> level < RegistryCommand.AsOf.LEVEL
-        ? new AdminReply.Conflict("the removal of %s needs level %d, but the cluster is at level %d; run: flotilla upgrade finish"
-            .formatted(groupId, RegistryCommand.AsOf.LEVEL, level)).now()
-        : RegistryChanges.with(changes.read(), registry -> delete(groupId, registry)));
+    return RegistryChanges.with(changes.read(), registry -> delete(groupId, registry));
   }
 
   private CompletionStage<AdminReply> delete(String groupId, Registry registry) {

@@ -3,12 +3,9 @@ package io.flotilla.cluster.admin;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.registry.GroupEntry;
-import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.raft.actor.ReplicaStatus;
 import io.flotilla.text.KnownTexts;
@@ -28,7 +25,7 @@ import java.util.stream.Stream;
  * @param statuses asks a replica, by node and group
  * @param untilNanos a repair that takes longer is reported as in progress
  */
-record NodeRepair(String node, String folderId, RegistryChanges changes, LevelClient levels, ClusterHealth health,
+record NodeRepair(String node, String folderId, RegistryChanges changes, ClusterHealth health,
     BiFunction<String, String, CompletionStage<Optional<ReplicaStatus>>> statuses, ClientTime time, long untilNanos) {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
   /** A replica may be starting, or its quarantine may not have reached the registry yet. */
@@ -59,13 +56,7 @@ record NodeRepair(String node, String folderId, RegistryChanges changes, LevelCl
   /** Only finds the reason for a refusal early. A silent node fails the check of its replicas. */
   private CompletionStage<AdminReply> checkQuarantines() {
     return health.conditionsOf(node, ClusterHealth.QUICK).thenCompose(answer -> allOf(answer.orElse(List.of()).stream()
-        .filter(NodeCondition::isQuarantine).map(quarantine -> andThen(checkLevel(), () -> checkQuarantine(quarantine)))));
-  }
-
-  private CompletionStage<AdminReply> checkLevel() {
-    return RegistryChanges.with(levels.read(Registry.META), level -> level >= HealthProtocol.LEVEL ? new AdminReply.Done().now()
-        : refusal("a quarantined replica can be replaced only from level %d on, but the cluster is at level %d; %s"
-            .formatted(HealthProtocol.LEVEL, level, BY_EMPTY_FOLDER)).now());
+        .filter(NodeCondition::isQuarantine).map(this::checkQuarantine)));
   }
 
   private CompletionStage<AdminReply> checkQuarantine(NodeCondition quarantine) {

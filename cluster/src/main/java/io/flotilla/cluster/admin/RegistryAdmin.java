@@ -8,7 +8,6 @@ import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.health.ClusterHealth;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
@@ -38,7 +37,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Carries out an operator's changes, mostly in the registry, which the nodes follow. */
-public record RegistryAdmin(NodeQuestions questions, LevelClient levels, RegistryChanges changes, RaftClock clock, ClusterHealth health,
+public record RegistryAdmin(NodeQuestions questions, RegistryChanges changes, RaftClock clock, ClusterHealth health,
     ClusterViews views, ReadinessCheck check) implements ClusterAdmin {
   private static final Target<GroupManager.GetOrigin, GroupManager.Origin> MANAGER = Target.always(GroupManager.NAME, ClusterViews.STATUS_LIMIT);
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
@@ -46,13 +45,13 @@ public record RegistryAdmin(NodeQuestions questions, LevelClient levels, Registr
   public static RegistryAdmin of(NodeQuestions questions, GroupClient groups, ActorRef<GroupManager.Command> manager,
       Reachability reachability, RaftClock clock, Function<String, Optional<String>> lastFailures, ClusterHealth health,
       ChunkMeter chunks) {
-    return new RegistryAdmin(questions, new LevelClient(groups), new RegistryChanges(groups, clock), clock, health,
+    return new RegistryAdmin(questions, new RegistryChanges(groups, clock), clock, health,
         new ClusterViews(questions, groups, manager, reachability, health, chunks), new ReadinessCheck(questions, manager, lastFailures, health));
   }
 
   @Override
   public ClusterAdmin asOf(OptionalLong number) {
-    return new RegistryAdmin(questions, levels, changes.asOf(number), clock, health, views, check);
+    return new RegistryAdmin(questions, changes.asOf(number), clock, health, views, check);
   }
 
   @Override
@@ -101,7 +100,7 @@ public record RegistryAdmin(NodeQuestions questions, LevelClient levels, Registr
 
   @Override
   public CompletionStage<AdminReply> deleteGroup(String groupId) {
-    return new GroupDeletion(questions, levels, changes).delete(groupId);
+    return new GroupDeletion(questions, changes).delete(groupId);
   }
 
   @Override
@@ -154,7 +153,7 @@ public record RegistryAdmin(NodeQuestions questions, LevelClient levels, Registr
 
   private CompletionStage<AdminReply> repairNode(String node, String folderId) {
     long untilNanos = clock.nanos() + RegistryChanges.WAIT.toNanos();
-    return new NodeRepair(node, folderId, changes, levels, health, views::status, new ClientTime(questions.system(), clock), untilNanos).run();
+    return new NodeRepair(node, folderId, changes, health, views::status, new ClientTime(questions.system(), clock), untilNanos).run();
   }
 
   @Override

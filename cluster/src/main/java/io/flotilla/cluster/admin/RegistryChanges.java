@@ -7,8 +7,8 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
-import io.flotilla.cluster.registry.SectionReply;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.machine.RecordStateMachine.Outcome;
 import java.time.Duration;
@@ -64,22 +64,18 @@ public final class RegistryChanges {
     return answer.thenCompose(known -> known.map(next).orElseGet(ClusterAdmin.NO_META_LEADER::now));
   }
 
-  /** The same for a section of {@code meta}. {@code subject} begins the refusal below its level, as in "quotas need". */
-  public static <T> CompletionStage<AdminReply> with(String subject, CompletionStage<SectionReply<T>> answer,
-      Function<T, CompletionStage<AdminReply>> next) {
-    return answer.thenCompose(reply -> reply instanceof SectionReply.LevelTooLow<T> low ? new AdminReply.Conflict(low.text(subject)).now()
-        : reply.ifAnswered().map(next).orElseGet(ClusterAdmin.NO_META_LEADER::now));
-  }
-
   public CompletionStage<AdminReply> execute(RegistryCommand command) {
     if (asOf.isEmpty()) {
       return send(command);
     }
     RegistryCommand.AsOf dated = new RegistryCommand.AsOf(asOf.getAsLong(), command);
-    return with(levels.read(Registry.META), level -> level >= RegistryCommand.AsOf.LEVEL ? send(dated) : checkAndSend(dated));
+    return with(levels.read(Registry.META), level -> level >= Level.FLOOR ? send(dated) : checkAndSend(dated));
   }
 
-  /** Older replicas cannot check the number. So this node does, which stops all late copies except those that it has already sent. */
+  /**
+   * An operator may have to remove a node before the raise to the floor, when the replicas cannot check the number yet. So this node
+   * does, which stops all late copies except those that it has already sent.
+   */
   private CompletionStage<AdminReply> checkAndSend(RegistryCommand.AsOf dated) {
     return with(read(), registry -> {
       Outcome<Registry, RegistryReply> outcome = registry.apply(dated);

@@ -1,6 +1,5 @@
 package io.flotilla.cluster.backup;
 
-import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import java.time.Instant;
@@ -13,7 +12,7 @@ import java.util.Optional;
  * @param lastBackupMillis the time of the newest complete backup that a command has verified and stored
  * @param isRestored whether a restore has ended, which opens the nodes that await one
  */
-@Since(BackupPart.LEVEL)
+@Since(3)
 public record BackupNotes(Optional<Long> lastBackupMillis, boolean isRestored) {
   static final RecordCodec<BackupNotes> CODEC = RecordCodec.of(BackupNotes.class);
   static final BackupNotes NONE = new BackupNotes(Optional.empty(), false);

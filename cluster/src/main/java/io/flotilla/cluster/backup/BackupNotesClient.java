@@ -7,7 +7,6 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.SectionClient;
-import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,22 +28,14 @@ public final class BackupNotesClient {
     partials = new SectionClient(groups, MetaSection.PARTIAL_BACKUP, LIMIT);
   }
 
-  /** Refuses a cluster below the level of parts. */
-  public CompletionStage<Void> requireLevel() {
-    return notes.level().thenAccept(BackupNotesClient::valueOf);
-  }
-
   public CompletionStage<BackupNotes> read() {
     return notes.read(BackupNotes.CODEC::decodeTrusted).thenApply(BackupNotesClient::valueOf);
   }
 
-  /** A cluster below level 4 knows of none. */
   public CompletionStage<PartialBackup> readPartial() {
-    return partials.read(PartialBackup.CODEC::decodeTrusted)
-        .thenApply(reply -> reply.orBelowLevel(PartialBackup.NONE).orElseThrow(PartRefusal::ofSilentMeta));
+    return partials.read(PartialBackup.CODEC::decodeTrusted).thenApply(BackupNotesClient::valueOf);
   }
 
-  /** Below level 4, it refuses a backup that lacks any part. */
   public CompletionStage<BackupNotes> noteBackup(Instant time, List<String> lacks) {
     CompletionStage<?> partial = lacks.isEmpty() ? completedFuture(null) : add(new PartialBackup(time.toEpochMilli(), lacks));
     return partial.thenCompose(_ ->
@@ -65,10 +56,7 @@ public final class BackupNotesClient {
         .thenApply(BackupNotesClient::valueOf);
   }
 
-  private static <T> T valueOf(SectionReply<T> reply) {
-    if (reply instanceof SectionReply.LevelTooLow<T> low) {
-      throw PartRefusal.lasting(low.text("this needs"));
-    }
-    return reply.ifAnswered().orElseThrow(PartRefusal::ofSilentMeta);
+  private static <T> T valueOf(Optional<T> reply) {
+    return reply.orElseThrow(PartRefusal::ofSilentMeta);
   }
 }

@@ -1,11 +1,10 @@
 package io.flotilla.cluster.backup;
 
-import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.RecordStateMachine;
 
 /** The {@link BackupNotes} as a section of {@code meta}. Each reply has the whole state. */
-@Since(BackupPart.LEVEL)
+@Since(3)
 public final class BackupNotesMachine extends RecordStateMachine<BackupNotes, BackupNotes, BackupNotes> {
   private static final long BYTES = 64;
 

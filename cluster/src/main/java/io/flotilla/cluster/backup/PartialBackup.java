@@ -10,9 +10,8 @@ import java.util.List;
  * The newest backup that has left out some parts. Commands are of the same type, and {@link BackupTimes} decides which one stays. So a
  * late or repeated one does no harm.
  */
-@Since(PartialBackup.LEVEL)
+@Since(4)
 public record PartialBackup(long timeMillis, List<String> lacks) {
-  static final int LEVEL = 4;
   static final RecordCodec<PartialBackup> CODEC = RecordCodec.of(PartialBackup.class);
   static final PartialBackup NONE = new PartialBackup(-1, List.of());
 

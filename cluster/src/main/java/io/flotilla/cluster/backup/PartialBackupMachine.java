@@ -4,7 +4,7 @@ import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.RecordStateMachine;
 
 /** The newest {@link PartialBackup} as a section of {@code meta}. Each reply has the whole state. */
-@Since(PartialBackup.LEVEL)
+@Since(4)
 public final class PartialBackupMachine extends RecordStateMachine<PartialBackup, PartialBackup, PartialBackup> {
   private static final long PART_BYTES = 128;
 

@@ -3,7 +3,6 @@ package io.flotilla.cluster.check;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.StateHash;
-import io.flotilla.raft.machine.CheckEntry;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -12,7 +11,7 @@ public sealed interface CheckProtocol {
   /** The name of the answering actor under the user guardian. */
   String NAME = "hashes";
 
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record GetHash(String groupId, PeerId replica, ActorRef<HashReport> replyTo) implements CheckProtocol {}
 
   /**
@@ -21,6 +20,6 @@ public sealed interface CheckProtocol {
    * @param version that of the node's program
    * @param lastApplied read before the hash. Empty if the replica does not run
    */
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record HashReport(String version, Optional<Long> lastApplied, StateHash hash) implements CheckProtocol {}
 }

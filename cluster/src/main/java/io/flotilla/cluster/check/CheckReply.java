@@ -10,6 +10,6 @@ public sealed interface CheckReply {
 
   record Ended(CheckVerdict verdict) implements CheckReply {}
 
-  /** The group does not exist, its level is too low, or {@code meta} does not reply. */
+  /** The group does not exist, or {@code meta} does not reply. */
   record Refused(ClusterAdmin.AdminReply reason) implements CheckReply {}
 }

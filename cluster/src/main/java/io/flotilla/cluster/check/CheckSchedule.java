@@ -7,7 +7,6 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.raft.machine.CheckEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +33,6 @@ final class CheckSchedule {
   }
 
   private CompletionStage<List<String>> dueGroups() {
-    if (node.folderLevel() < CheckEntry.LEVEL) {
-      return completedFuture(List.of());
-    }
     return new RegistryClient(node.groups()).read(META_LIMIT).thenCompose(registry -> registry.isEmpty() ? completedFuture(List.of())
         : new LastChecksClient(node.groups()).read(registry.get())
             .thenApply(checks -> checks.map(known -> dueGroups(registry.get(), known)).orElse(List.of())));

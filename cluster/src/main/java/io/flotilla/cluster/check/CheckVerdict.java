@@ -1,7 +1,6 @@
 package io.flotilla.cluster.check;
 
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.CheckEntry;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +11,7 @@ import java.util.Locale;
  * @param minority the nodes whose replicas differ from a majority of the voters. Empty if no majority agrees
  * @param text for the operator: one printable line, without the group's id
  */
-@Since(CheckEntry.LEVEL)
+@Since(5)
 public record CheckVerdict(Outcome outcome, long index, List<String> minority, String text) {
   public enum Outcome {
     EQUAL, DIFFERENT,

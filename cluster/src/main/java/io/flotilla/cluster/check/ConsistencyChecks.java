@@ -7,7 +7,6 @@ import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -42,20 +41,16 @@ public final class ConsistencyChecks {
   }
 
   private CompletionStage<CheckReply> with(String groupId, Function<GroupCheck, CompletionStage<CheckReply>> step) {
-    CompletionStage<SectionReply<Integer>> level = new LastChecksClient(node.groups()).section().level();
-    return new RegistryClient(node.groups()).read(META_LIMIT).thenCompose(registry -> level.thenCompose(known -> {
-      if (registry.isEmpty() || known instanceof SectionReply.Silent) {
+    return new RegistryClient(node.groups()).read(META_LIMIT).thenCompose(registry -> {
+      if (registry.isEmpty()) {
         return refuse(new AdminReply.Unavailable("the group meta does not reply in time; it may have no majority"));
       }
       SortedMap<String, GroupEntry> groups = registry.get().groups();
       if (!groups.containsKey(groupId)) {
         return refuse(new AdminReply.NotFound("group %s does not exist; existing groups: %s".formatted(groupId, groups.keySet())));
       }
-      if (known instanceof SectionReply.LevelTooLow<Integer> low) {
-        return refuse(new AdminReply.Conflict(low.text("a check needs")));
-      }
       return step.apply(new GroupCheck(node, registry.get(), groups.get(groupId)));
-    }));
+    });
   }
 
   private static CompletionStage<CheckReply> refuse(AdminReply reason) {

@@ -6,7 +6,6 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Quarantines;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -43,11 +42,10 @@ record GroupCheck(NodeContext node, Registry registry, GroupEntry group) {
     });
   }
 
-  /** A group that was just created or upgraded may lack the cluster's level. A full group must take the entry too. */
+  /** A full group must take the entry too. */
   private CompletionStage<CheckReply> append(HashSurvey before) {
     GroupRequest request = new GroupRequest(group.id(), GroupRequest.Kind.RECLAIMING_COMMAND, CheckEntry.command(), COMMAND_LIMIT, true);
-    return new LevelClient(node.groups()).raise(group.id(), CheckEntry.LEVEL)
-        .thenCompose(_ -> node.groups().send(request))
+    return node.groups().send(request)
         .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? CheckEntry.indexIn(result) : OptionalLong.empty())
         .thenCompose(index -> index.isEmpty() ? fail("the group does not take the check's entry in time")
             : completedFuture(new HashSurvey(group, index.getAsLong(), before.reports()).progress()));

@@ -3,7 +3,6 @@ package io.flotilla.cluster.check;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.CheckEntry;
 import java.time.Duration;
 
 /**
@@ -12,7 +11,7 @@ import java.time.Duration;
  * @param desiredNumber that of the group's members at the latest check
  * @param timeMillis when the latest check ended, by the wall clock
  */
-@Since(CheckEntry.LEVEL)
+@Since(5)
 public record LastCheck(long generation, long desiredNumber, long timeMillis, CheckVerdict verdict) {
   /** A check that has not found the replicas equal is repeated after this time. */
   static final Duration RETRY = Duration.ofHours(1);

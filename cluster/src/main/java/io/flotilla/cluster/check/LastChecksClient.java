@@ -10,9 +10,7 @@ import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.SectionClient;
-import io.flotilla.cluster.registry.SectionReply;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,7 +28,7 @@ public record LastChecksClient(GroupClient groups) {
   }
 
   CompletionStage<Optional<SortedMap<String, LastCheck>>> read(Registry registry) {
-    return section().read(all -> ofExisting(all, registry)).thenApply(reply -> reply.orBelowLevel(Collections.emptySortedMap()));
+    return section().read(all -> ofExisting(all, registry));
   }
 
   private static SortedMap<String, LastCheck> ofExisting(byte[] encoded, Registry registry) {
@@ -45,10 +43,10 @@ public record LastChecksClient(GroupClient groups) {
     LastCheck check = new LastCheck(group.generation(), group.desiredNumber(), nowMillis, verdict);
     NoteCheck note = new NoteCheck(group.id(), check, registry.number(), new TreeSet<>(registry.groups().keySet()));
     return section().send(GroupRequest.Kind.RECLAIMING_COMMAND, NoteCheck.CODEC.encode(note), bytes -> bytes)
-        .thenApply(SectionReply.Answered.class::isInstance);
+        .thenApply(Optional::isPresent);
   }
 
-  SectionClient section() {
+  private SectionClient section() {
     return new SectionClient(groups, MetaSection.LAST_CHECKS, LIMIT);
   }
 }

@@ -2,25 +2,24 @@ package io.flotilla.cluster.check;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.raft.machine.RecordStateMachine;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** Each group's {@link LastCheck}, as a section of {@code meta}. A command is answered with the group's new entry. */
-@Since(CheckEntry.LEVEL)
+@Since(5)
 public final class LastChecksMachine
     extends RecordStateMachine<LastChecksMachine.LastChecks, LastChecksMachine.NoteCheck, LastCheck> {
   private static final long BYTES_PER_GROUP = 512;
 
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record LastChecks(SortedMap<String, LastCheck> byGroup) {
     static final RecordCodec<LastChecks> CODEC = RecordCodec.of(LastChecks.class);
   }
 
   /** Also forgets the groups that were gone when the registry had this number. */
-  @Since(CheckEntry.LEVEL)
+  @Since(5)
   record NoteCheck(String groupId, LastCheck check, long registryNumber, SortedSet<String> groupIds) {
     static final RecordCodec<NoteCheck> CODEC = RecordCodec.of(NoteCheck.class);
   }

@@ -4,7 +4,6 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.raft.machine.CheckEntry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +27,7 @@ final class Suspicions {
   }
 
   void onSuspicion(String groupId) {
-    if (node.folderLevel() >= CheckEntry.LEVEL && needsCheck.put(groupId, true) == null) {
+    if (needsCheck.put(groupId, true) == null) {
       maybeCheckAfter(DELAY, groupId);
     }
   }

@@ -23,7 +23,7 @@ public final class ClientGate implements MessageGate {
     return ClusterId.stampOf(cluster.get());
   }
 
-  /** A message without a stamp is admitted, because nodes of level 1 send none. */
+  /** A message without a stamp is admitted, because a node that does not know its cluster's id yet sends none. */
   @Override
   public Optional<MessageRefusal> refusalOf(Object message, OptionalLong stamp) {
     if (stamp.isEmpty()) {

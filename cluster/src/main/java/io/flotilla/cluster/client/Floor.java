@@ -27,7 +27,7 @@ final class Floor {
    * @param nextAttempt the id of the router's next attempt
    */
   void onReply(Reply reply, long sentFloor, long nextAttempt) {
-    if (reply instanceof Reply.Answered) { // Below level 5, an answer has no index.
+    if (reply instanceof Reply.Answered) { // The answer to a plain read has no index.
       forget(nextAttempt);
     } else if (reply instanceof Reply.Applied(long attempt, long seen, _) && !RaftClientProtocol.isRefusedByCheck(reply)) {
       if (sentFloor != UNKNOWN && seen < sentFloor) { // The group was created again under its name.

@@ -41,11 +41,20 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     BACKGROUND_QUERY,
     /**
      * A query that sees all that this node's earlier requests have seen or written, but perhaps not the latest writes of other nodes.
-     * The local replica answers it without a message. Below level 5, and in an external client, it is a {@link #QUERY}.
+     * The local replica answers it without a message. In an external client, it is a {@link #QUERY}.
      */
     UNCONFIRMED_QUERY,
     /** A {@link #QUERY} that only the leader answers. It is for state that a follower loses when it installs a snapshot. */
     LEADER_QUERY
+  }
+
+  public GroupRequest withLimit(Duration other) {
+    return new GroupRequest(groupId, kind, payload, other, waitsForRoom, reportsException);
+  }
+
+  /** Whether a replica may answer while its group has no leader. */
+  public boolean needsNoLeader() {
+    return isStale() || kind == Kind.UNCONFIRMED_QUERY || kind == Kind.LONG_UNCONFIRMED_QUERY;
   }
 
   boolean isCommand() {

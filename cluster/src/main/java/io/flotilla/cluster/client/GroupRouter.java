@@ -132,10 +132,10 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   /** The same with the clock of the system's scheduler, in nanoseconds. */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock) {
-    return create(settings, self, actors, clock, () -> Level.FIRST, new RouterRun(0));
+    return create(settings, self, actors, clock, () -> 0, new RouterRun(0));
   }
 
-  /** The same for a node. {@code level} is one that all nodes of the cluster understand. */
+  /** The same for a node. {@code level} is that of its folder. Below the floor, the raise needs plain reads, which all releases know. */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock,
       IntSupplier level, RouterRun run) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers ->
@@ -236,7 +236,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private boolean usesFloors() {
-    return level.getAsInt() >= Request.IndexedRead.LEVEL;
+    return level.getAsInt() >= Level.FLOOR;
   }
 
   private void send(PendingRequest pending, String target, boolean isLocal) {

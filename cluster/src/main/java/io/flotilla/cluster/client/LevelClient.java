@@ -33,9 +33,9 @@ public final class LevelClient {
     return raise(groupId, level, Optional.of(query));
   }
 
-  /** Commits an entry that changes nothing. Not at level 1, where a replica may run a program that does not know it. */
+  /** Commits an entry that changes nothing. Not below the floor, where a replica may run a program that does not know it. */
   public CompletionStage<Optional<Integer>> touch(String groupId) {
-    return read(groupId).thenCompose(current -> current.filter(known -> known > Level.FIRST)
+    return read(groupId).thenCompose(current -> current.filter(known -> known >= Level.FLOOR)
         .map(known -> raise(groupId, known, Optional.empty())).orElseGet(() -> CompletableFuture.completedFuture(current)));
   }
 

@@ -6,7 +6,6 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.ViewChange;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -48,14 +47,12 @@ public final class ViewFollower {
   private final Contacts contacts;
   private final ClusterDirectory directory;
   private final Duration refresh;
-  private final IntSupplier level;
   private final Level severityOfSilence;
   private final ActorRef<ClusterView> replyTo;
   private final ActorRef<ViewChange> changes;
 
   private ViewFollower(ActorContext<Command> context, TimerScheduler<Command> timers, NodeActors actors, Contacts contacts,
-      ClusterDirectory directory, Duration refresh, IntSupplier level, Level severityOfSilence) {
-    this.level = level;
+      ClusterDirectory directory, Duration refresh, Level severityOfSilence) {
     this.severityOfSilence = severityOfSilence;
     this.changes = context.messageAdapter(ViewChange.class, HeardChange::new);
     this.actors = actors;
@@ -73,23 +70,20 @@ public final class ViewFollower {
    *
    * @param contacts addresses of nodes, as {@code host:port}
    * @param refresh interval between two questions
-   * @param level one that all nodes of the cluster know
    */
-  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory,
-      Duration refresh, IntSupplier level) {
-    return create(actors, Contacts.of(contacts), directory, refresh, level, Level.INFO);
+  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory, Duration refresh) {
+    return create(actors, Contacts.of(contacts), directory, refresh, Level.INFO);
   }
 
   /** A client's follower, with other spellings of the contacts. They are asked only while no contact has answered. */
-  public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh,
-      IntSupplier level) {
-    return create(actors, contacts, directory, refresh, level, Level.WARN);
+  public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh) {
+    return create(actors, contacts, directory, refresh, Level.WARN);
   }
 
   private static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh,
-      IntSupplier level, Level severityOfSilence) {
+      Level severityOfSilence) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        new ViewFollower(context, timers, actors, contacts, directory, refresh, level, severityOfSilence).start()));
+        new ViewFollower(context, timers, actors, contacts, directory, refresh, severityOfSilence).start()));
   }
 
   private Behavior<Command> start() {
@@ -146,14 +140,9 @@ public final class ViewFollower {
     return following(contacts.togetherWith(directory.latest()), next);
   }
 
-  /** A node of an earlier release could not read the question for a change. */
   private void askForNews(String address) {
-    if (level.getAsInt() >= ViewProtocol.LEVEL_OF_CHANGES) {
-      actors.<ViewProtocol>service(address, ViewProtocol.NAME)
-          .tell(new ViewProtocol.GetViewChange(ViewChange.ViewMark.of(directory.latest()), changes));
-    } else {
-      ask(address);
-    }
+    actors.<ViewProtocol>service(address, ViewProtocol.NAME)
+        .tell(new ViewProtocol.GetViewChange(ViewChange.ViewMark.of(directory.latest()), changes));
   }
 
   private void ask(String address) {

@@ -12,13 +12,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Questions of external clients and other nodes about the cluster. On every node, an actor named {@value #NAME} answers them. */
 public sealed interface ViewProtocol {
   String NAME = "cluster-view";
-  int LEVEL_OF_CHANGES = 3;
 
   /** Asks for the node's latest view. The node replies at once. */
   record GetView(ActorRef<ClusterView> replyTo) implements ViewProtocol {}
 
   /** The same for an asker that has a view. The answer has only what has changed since. */
-  @Since(ViewProtocol.LEVEL_OF_CHANGES)
+  @Since(3)
   record GetViewChange(ViewChange.ViewMark known, ActorRef<ViewChange> replyTo) implements ViewProtocol {}
 
   /** The actor that answers. */

@@ -8,14 +8,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 public sealed interface HealthProtocol {
   /** The name of the answering actor under the user guardian. */
   String NAME = "health";
-  int LEVEL = 5;
-  /** Below this level, a stopping node does not answer. So nodes of every release take it for down. */
-  int LEVEL_OF_STOPPING = 7;
-
-  @Since(LEVEL)
+  @Since(5)
   record GetConditions(ActorRef<Conditions> replyTo) implements HealthProtocol {}
 
-  @Since(LEVEL)
+  @Since(5)
   record Conditions(List<NodeCondition> conditions) implements HealthProtocol {
     public Conditions {
       conditions = List.copyOf(conditions);

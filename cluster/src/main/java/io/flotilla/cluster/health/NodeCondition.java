@@ -11,12 +11,10 @@ import java.util.Optional;
  * @param groupId present for a state machine and for a replica
  * @param detail the reason and the cure of a quarantine; otherwise empty
  */
-@Since(HealthProtocol.LEVEL)
+@Since(5)
 public record NodeCondition(Kind kind, String part, Optional<String> groupId, String detail) {
   public enum Kind {
-    STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE, FULL_DISK, FULL_STORE, QUARANTINED_REPLICA,
-    /** Nodes below {@link HealthProtocol#LEVEL_OF_STOPPING} cannot decode it. */
-    STOPPING;
+    STALLED_DISK, STALLED_FILES_DISK, STALLED_STATE_MACHINE, FULL_DISK, FULL_STORE, QUARANTINED_REPLICA, STOPPING;
 
     /** The name in JSON and in metrics. */
     public String label() {

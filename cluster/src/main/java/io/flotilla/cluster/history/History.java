@@ -2,6 +2,7 @@ package io.flotilla.cluster.history;
 
 import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.codec.Level;
 import io.flotilla.text.KnownTexts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,10 +19,10 @@ import java.util.concurrent.CompletionStage;
  * The recent events of all nodes that answer. Several nodes see each event, so it outlasts the failure of one.
  *
  * @param events the newest first
- * @param complete false before the upgrade to level 3 is finished. Then only the answering node was asked
+ * @param complete false below the floor. Then only the answering node was asked
  */
 public record History(List<Node> nodes, List<Entry> events, boolean complete) {
-  private static final Target<Chronicler.GetEvents, Chronicler.OfNode> CHRONICLER = Target.since(3, Chronicler.NAME, Duration.ofMillis(500));
+  private static final Target<Chronicler.GetEvents, Chronicler.OfNode> CHRONICLER = Target.since(Level.FLOOR, Chronicler.NAME, Duration.ofMillis(500));
   /** Nodes notice the same failure or move at slightly different times. */
   private static final Duration SAME_EVENT = Duration.ofSeconds(10);
 

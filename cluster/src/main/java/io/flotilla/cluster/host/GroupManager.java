@@ -5,7 +5,6 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.LevelClient;
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
@@ -63,18 +62,16 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   public record GetOrigin(ActorRef<Origin> replyTo) implements Command {}
 
   /** A node that is not registered reports its address. There is no reply, so it repeats this. */
-  @Since(Introduce.LEVEL)
-  public record Introduce(Contact node) implements Command {
-    static final int LEVEL = 6;
-  }
+  @Since(6)
+  public record Introduce(Contact node) implements Command {}
 
   /** Marks a replica of this node durably, and stops it. The reply follows when it has stopped. */
-  @Since(HealthProtocol.LEVEL)
+  @Since(5)
   public record QuarantineReplica(String groupId, PeerId replica, String reason, ActorRef<QuarantineOutcome> replyTo)
       implements Command {}
 
   /** False if the node does not have that replica. */
-  @Since(HealthProtocol.LEVEL)
+  @Since(5)
   public record QuarantineOutcome(boolean isQuarantined) {}
 
   record Discard(String groupId) implements Command {}
@@ -192,9 +189,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.meta = new RegistryClient(groups);
     this.registry = new RegistryLink(context, settings, meta);
     this.identity = new IdentityKeeper(context, settings, directory, actors, disk, gate);
-    this.replicas = new LocalReplicas(context, settings.self().id(), identity, registry, marks, gate.folder(), factory, guardian);
+    this.replicas = new LocalReplicas(context, settings.self().id(), identity, registry, marks, factory, guardian);
     this.founder = new Founder(context, settings, directory, actors, gate.folder(), identity, replicas);
-    this.registration = new Registration(context, settings, new LevelClient(groups), gate.folder(), identity, registry, replicas);
+    this.registration = new Registration(context, settings, new LevelClient(groups), gate.folder(), identity, registry);
     this.members = new MemberChanges(context, settings.self(), actors, registry);
   }
 
@@ -275,9 +272,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     await(hasRegistry ? readNewer(hasWork() ? settings.retryInterval() : IDLE_LIMIT) : meta.read(READ_LIMIT));
   }
 
-  /** Above the first level, only this node's own cluster can answer. Otherwise a foreign change could pass as ours. */
+  /** From the floor on, only this node's own cluster can answer. Otherwise a foreign change could pass as ours. */
   private CompletionStage<Optional<Registry>> readNewer(Duration limit) {
-    boolean isAnswerOurs = gate.folder().level() > Level.FIRST && gate.identity().clusterId().isPresent()
+    boolean isAnswerOurs = gate.folder().level() >= Level.FLOOR && gate.identity().clusterId().isPresent()
         && !registry.latest().groups().isEmpty();
     return isAnswerOurs
         ? meta.readChangeOf(registry.latest(), limit)

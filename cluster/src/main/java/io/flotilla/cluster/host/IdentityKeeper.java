@@ -76,10 +76,8 @@ final class IdentityKeeper {
 
   /** Tells the configured nodes where this one is. They may have dropped its address, and need it to elect a leader of meta. */
   void introduce() {
-    if (gate.folder().level() >= Introduce.LEVEL) {
-      configured.values().stream().filter(address -> !address.equals(self.address()) && gate.mayAsk(address))
-          .forEach(address -> actors.<Command>service(address, GroupManager.NAME).tell(new Introduce(self)));
-    }
+    configured.values().stream().filter(address -> !address.equals(self.address()) && gate.mayAsk(address))
+        .forEach(address -> actors.<Command>service(address, GroupManager.NAME).tell(new Introduce(self)));
   }
 
   void onIntroduced(Contact node) {

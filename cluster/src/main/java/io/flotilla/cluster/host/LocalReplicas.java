@@ -1,6 +1,5 @@
 package io.flotilla.cluster.host;
 
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.host.GroupManager.Command;
 import io.flotilla.cluster.host.GroupManager.Discard;
@@ -10,7 +9,6 @@ import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
 import io.flotilla.cluster.host.Reconciliation.Action;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryInput;
-import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaSpec;
 import java.io.UncheckedIOException;
@@ -36,7 +34,6 @@ final class LocalReplicas {
   private final IdentityKeeper identity;
   private final RegistryLink registry;
   private final QuarantineMarks marks;
-  private final FolderLevel folder;
   private final ReplicaFactory factory;
   private final ActorRef<HostCommand> guardian;
   private final Set<String> running = new HashSet<>();
@@ -46,13 +43,12 @@ final class LocalReplicas {
   private final Map<String, List<ActorRef<QuarantineOutcome>>> awaitingStop = new HashMap<>();
 
   LocalReplicas(ActorContext<Command> context, String nodeId, IdentityKeeper identity, RegistryLink registry, QuarantineMarks marks,
-      FolderLevel folder, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
+      ReplicaFactory factory, ActorRef<HostCommand> guardian) {
     this.context = context;
     this.nodeId = nodeId;
     this.identity = identity;
     this.registry = registry;
     this.marks = marks;
-    this.folder = folder;
     this.factory = factory;
     this.guardian = guardian;
   }
@@ -84,8 +80,7 @@ final class LocalReplicas {
   }
 
   private List<Action> quarantineActions() {
-    return folder.level() < HealthProtocol.LEVEL ? List.of()
-        : Reconciliation.quarantines(nodeId, registry.latest(), identity.record().replicas(), marks.groups());
+    return Reconciliation.quarantines(nodeId, registry.latest(), identity.record().replicas(), marks.groups());
   }
 
   void carryOut(Action action) {
@@ -154,9 +149,7 @@ final class LocalReplicas {
   }
 
   private void reportQuarantine(String groupId) {
-    if (folder.level() >= HealthProtocol.LEVEL) {
-      registry.tell(new RegistryInput.ReplicaQuarantined(groupId, nodeId, peerOf(groupId).number()));
-    }
+    registry.tell(new RegistryInput.ReplicaQuarantined(groupId, nodeId, peerOf(groupId).number()));
   }
 
   private PeerId peerOf(String groupId) {

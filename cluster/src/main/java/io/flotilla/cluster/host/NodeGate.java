@@ -92,7 +92,7 @@ public class NodeGate implements MessageGate {
   }
 
   private Optional<MessageRefusal> refusalWithoutIds(Object message, OptionalLong stamp) {
-    if (message instanceof Requests) { // Clients of level 1 must keep working, so they need no id at any level.
+    if (message instanceof Requests) { // A node that does not know the id yet learns it from the registry.
       return unless(identity.isConfirmed(), "this node may have the data of another cluster");
     }
     if (stamp.isEmpty() && folder.level() > Level.FIRST) {

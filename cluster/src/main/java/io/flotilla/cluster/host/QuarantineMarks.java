@@ -1,6 +1,5 @@
 package io.flotilla.cluster.host;
 
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
@@ -24,10 +23,10 @@ import java.util.function.Supplier;
  */
 public final class QuarantineMarks {
   /** {@code copy} is the folder to which the replica's data was copied after it had stopped. */
-  @Since(HealthProtocol.LEVEL)
+  @Since(5)
   record Mark(PeerId replica, String reason, Optional<String> copy) {}
 
-  @Since(HealthProtocol.LEVEL)
+  @Since(5)
   record Stored(SortedMap<String, Mark> byGroup) {
     static final RecordCodec<Stored> CODEC = RecordCodec.of(Stored.class);
   }

@@ -8,7 +8,6 @@ import io.flotilla.cluster.host.GroupManager.Settings;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
-import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
@@ -26,18 +25,16 @@ final class Registration {
   private final FolderLevel folder;
   private final IdentityKeeper identity;
   private final RegistryLink registry;
-  private final LocalReplicas replicas;
   private boolean isReadingLevel;
 
   Registration(ActorContext<Command> context, Settings settings, LevelClient levels, FolderLevel folder, IdentityKeeper identity,
-      RegistryLink registry, LocalReplicas replicas) {
+      RegistryLink registry) {
     this.context = context;
     this.settings = settings;
     this.levels = levels;
     this.folder = folder;
     this.identity = identity;
     this.registry = registry;
-    this.replicas = replicas;
   }
 
   boolean hasWork() {
@@ -69,10 +66,8 @@ final class Registration {
   private void register(int level) {
     Contact self = settings.self();
     if (level == Level.FIRST && PeerId.isWitness(self.id())) {
-      reportEarlyWitness();
-      return;
+      return; // The registry would refuse it. It asks again, and joins after the raise.
     }
-    replicas.clearFailure(Registry.META, RegistryStateMachine.WITNESS_NEEDS_UPGRADE);
     if (level <= Level.HIGHEST) {
       folder.raiseTo(level);
     }
@@ -82,15 +77,6 @@ final class Registration {
   private void enter(Contact contact, Optional<String> http, String zone, String folderId, int level) {
     var node = new RegistryCommand.RegisterNode(contact.id(), contact.host(), contact.port(), http, zone, folderId);
     registry.tell(level == Level.FIRST ? node : new RegistryCommand.JoinNode(node, Level.HIGHEST));
-  }
-
-  /** The witness keeps asking, and joins after the upgrade. A cluster that is being founded needs no operator for that. */
-  private void reportEarlyWitness() {
-    String reason = RegistryStateMachine.WITNESS_NEEDS_UPGRADE;
-    boolean joinsExistingCluster = !registry.latest().groups().isEmpty() && identity.record().replicas().isEmpty();
-    if (joinsExistingCluster && replicas.noteFailure(Registry.META, reason)) {
-      context.getLog().warn("{} cannot join: {}", settings.self().id(), reason);
-    }
   }
 
   boolean isRegistered() {

@@ -8,15 +8,12 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.machines.MachineCommand.Guarded;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
 import io.flotilla.cluster.registry.GroupKinds;
-import io.flotilla.codec.Level;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 
 /** Sends commands and queries to the group of a {@link SessionMachine}. Results complete on the router's thread. Thread-safe. */
 public final class MachineClient {
@@ -48,38 +45,27 @@ public final class MachineClient {
     record Unknown(String detail) implements Result {}
   }
 
-  /**
-   * Protects an application's group from late commands and from too many sessions.
-   *
-   * @param folderLevel the level of the node's data folder. No group is above it
-   * @param maxSessionBytes limits the sessions of callers' stamps
-   */
-  public record Guards(IntSupplier folderLevel, long maxSessionBytes) {
-    private static final Guards NONE = new Guards(() -> Level.FIRST, Long.MAX_VALUE);
-  }
-
-  private static final byte[] MALFORMED = MachineReply.CODEC.encode(new MachineReply.Malformed());
-
   private final String name;
   private final String groupId;
   private final GroupClient groups;
   private final ClusterDirectory directory;
   private final UUID sessionId;
-  private final Guards guards;
+  private final OptionalLong maxSessionBytes;
   private final NavigableSet<Long> outstanding = new TreeSet<>();
   private long nextSequence;
 
   public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId) {
-    this(name, groups, directory, sessionId, Guards.NONE);
+    this(name, groups, directory, sessionId, OptionalLong.empty());
   }
 
-  public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId, Guards guards) {
+  /** With {@code maxSessionBytes}, it protects an application's group from late commands, and from too many sessions of callers. */
+  public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId, OptionalLong maxSessionBytes) {
     this.name = name;
     this.groupId = GroupKinds.firstGroupOf(name);
     this.groups = groups;
     this.directory = directory;
     this.sessionId = sessionId;
-    this.guards = guards;
+    this.maxSessionBytes = maxSessionBytes;
   }
 
   /** Repeats the command in this client's own session until it has a result, or until the time limit. */
@@ -97,7 +83,8 @@ public final class MachineClient {
    * {@link Result.NotApplied} says nothing about other calls with this stamp.
    */
   public CompletionStage<Result> propose(UUID session, long sequence, byte[] command, Duration limit) {
-    return send(GroupRequest.Kind.COMMAND, new Stamped(session, sequence, sequence, command), guards.maxSessionBytes(), limit);
+    Stamped stamped = new Stamped(session, sequence, sequence, command);
+    return send(GroupRequest.Kind.COMMAND, stamped, maxSessionBytes.orElse(Long.MAX_VALUE), limit);
   }
 
   /** Like {@link #propose(byte[], Duration)}, for a command that a full group still accepts. */
@@ -130,16 +117,9 @@ public final class MachineClient {
     outstanding.remove(sequence);
   }
 
-  /** A group below the level of the guards refuses them as malformed, and then gets the bare command. */
-  private CompletionStage<Result> send(GroupRequest.Kind kind, Stamped command, long maxSessionBytes, Duration limit) {
-    if (guards.folderLevel().getAsInt() < Guarded.LEVEL) {
-      return send(kind, MachineCommand.CODEC.encode(command), limit);
-    }
-    byte[] guarded = MachineCommand.CODEC.encode(new Guarded(viewVersion(), maxSessionBytes, command));
-    return groups.send(requestOf(kind, guarded, limit)).thenCompose(reply ->
-        reply instanceof GroupReply.Answered(var bytes) && Arrays.equals(bytes, MALFORMED)
-            ? send(kind, MachineCommand.CODEC.encode(command), limit)
-            : CompletableFuture.completedFuture(resultOf(reply, guarded, limit)));
+  private CompletionStage<Result> send(GroupRequest.Kind kind, Stamped command, long sessionLimitBytes, Duration limit) {
+    MachineCommand sent = maxSessionBytes.isPresent() ? new Guarded(viewVersion(), sessionLimitBytes, command) : command;
+    return send(kind, MachineCommand.CODEC.encode(sent), limit);
   }
 
   /** A node that has not seen the group in the registry accepts any generation. */
@@ -181,7 +161,7 @@ public final class MachineClient {
           "%s has applied another command with this stamp; send this one with a higher sequence number".formatted(name));
       case MachineReply.SessionsFull _ -> new Result.NotApplied(
           "the sessions of %s take all of their %d bytes; reuse a session, or wait until old ones end"
-              .formatted(groupId, guards.maxSessionBytes()), true, false);
+              .formatted(groupId, maxSessionBytes.orElseThrow()), true, false);
       case MachineReply.OtherGeneration _ -> new Result.Unknown(
           "%s was removed and created again; the command may have been applied to the former group".formatted(groupId));
       case MachineReply.VersionTooLow(var version, var needed) -> new Result.VersionTooLow(
@@ -193,9 +173,7 @@ public final class MachineClient {
   }
 
   private String howToRaise() {
-    return guards.folderLevel().getAsInt() < MachineHeader.LEVEL
-        ? "versions need level %d, so run: flotilla upgrade finish".formatted(MachineHeader.LEVEL)
-        : "all nodes with a replica of %s must run with that version".formatted(groupId);
+    return "all nodes with a replica of %s must run with that version".formatted(groupId);
   }
 
   private String describe(GroupReply.Reason reason, Duration limit) {

@@ -18,17 +18,17 @@ sealed interface MachineCommand {
    * @param viewVersion the version of the sender's view. A group that was created after it is not the one that the sender meant
    * @param maxSessionBytes the command begins no new session if the sessions take this much
    */
-  @Since(Guarded.LEVEL)
+  @Since(3)
   record Guarded(long viewVersion, long maxSessionBytes, Stamped stamped) implements MachineCommand {
     static final int LEVEL = 3;
   }
 
   /** Another encoded {@link MachineCommand}, which the leader appends only if the group has at least this version. */
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   record Versioned(int minVersion, byte[] command) implements MachineCommand {}
 
   /** All replicas of the group's generation have the code of this version. The reply is empty. */
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   record RaiseVersion(long generation, int version) implements MachineCommand {}
 
   /** The command of an alarm, which may be applied more than once. */

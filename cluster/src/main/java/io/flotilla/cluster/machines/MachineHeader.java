@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
  * @param version the group's version of the machine
  * @param thrownDigest of the indexes whose commands have thrown an exception
  */
-@Since(MachineHeader.LEVEL)
+@Since(5)
 record MachineHeader(int version, long thrownDigest) {
   static final int LEVEL = 5;
   static final RecordCodec<MachineHeader> CODEC = RecordCodec.of(MachineHeader.class);

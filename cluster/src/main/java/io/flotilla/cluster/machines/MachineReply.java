@@ -27,19 +27,19 @@ sealed interface MachineReply {
   record StampReused() implements MachineReply {}
 
   /** This copy was not applied, because it would begin a further session. */
-  @Since(MachineCommand.Guarded.LEVEL)
+  @Since(3)
   record SessionsFull() implements MachineReply {}
 
   /** The command was meant for an earlier group with this id, and did not enter the log. */
-  @Since(MachineCommand.Guarded.LEVEL)
+  @Since(3)
   record OtherGeneration() implements MachineReply {}
 
   /** The {@link VersionGate} has not sent the request. */
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   record VersionTooLow(int version, int needed) implements MachineReply {}
 
   /** The group lacks the version that the sender has seen. This copy of the command did not enter the log. */
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   record LostVersion() implements MachineReply {}
 
   /** The bytes were no {@link MachineCommand}, and did not enter the log. */

@@ -4,13 +4,13 @@ import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -40,7 +40,7 @@ public final class MachineService implements Service {
   private final GroupClient groups;
   private final UUID sessionId;
   private final Set<String> retired;
-  private final MachineClient.Guards guards;
+  private final long maxSessionBytes;
   private final VersionRaiser raiser;
   private final Map<String, MachineFactory> kinds = new TreeMap<>();
   private final Map<ClientKey, MachineClient> clients = new ConcurrentHashMap<>();
@@ -66,7 +66,7 @@ public final class MachineService implements Service {
     this.node = node;
     this.groups = node.groupsForClients();
     this.retired = Set.copyOf(retired);
-    this.guards = new MachineClient.Guards(node::folderLevel, maxSessionBytes);
+    this.maxSessionBytes = maxSessionBytes;
     RandomGenerator random = node.newRandom();
     sessionId = new UUID(random.nextLong(), random.nextLong());
     Map<String, Integer> codeVersions = new TreeMap<>(versions);
@@ -117,7 +117,7 @@ public final class MachineService implements Service {
     return clients.computeIfAbsent(new ClientKey(checked(name), checkedVersion(name, minVersion)), _ -> {
       UUID session = new UUID(sessionId.getMostSignificantBits(), sessionId.getLeastSignificantBits() + minVersion);
       GroupClient sender = minVersion == FIRST_VERSION ? groups : newGate(name, minVersion);
-      return new MachineClient(name, sender, node.directory(), session, guards);
+      return new MachineClient(name, sender, node.directory(), session, OptionalLong.of(maxSessionBytes));
     });
   }
 
@@ -134,8 +134,7 @@ public final class MachineService implements Service {
   /** Removes the group of a machine with its data. See {@link GroupDeletion}. */
   public CompletionStage<AdminReply> deleteGroup(String name) {
     RegistryChanges changes = new RegistryChanges(node.groups(), node.clock());
-    return new GroupDeletion(node.questions(), new LevelClient(node.groups()), changes)
-        .delete(GroupKinds.firstGroupOf(checked(name)));
+    return new GroupDeletion(node.questions(), changes).delete(GroupKinds.firstGroupOf(checked(name)));
   }
 
   @Override

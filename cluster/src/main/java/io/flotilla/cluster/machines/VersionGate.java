@@ -8,7 +8,6 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.machines.MachineCommand.Versioned;
-import io.flotilla.raft.machine.LevelProtocol;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -61,26 +60,15 @@ final class VersionGate implements GroupClient {
     });
   }
 
-  /** The same as {@link #read}, but it waits for the version. It polls, because lower levels cannot park the query. */
+  /** The same as {@link #read}, but it waits for the version. */
   CompletionStage<GroupReply> await(long endNanos) {
     return time.repeat(() -> read(endNanos), POLL_PAUSE, version -> !isReached(version) && endNanos - time.nanos() >= 2 * POLL_PAUSE.toNanos());
   }
 
-  /**
-   * The group's version as four returned bytes, or {@link MachineReply.VersionTooLow}. It reads the level first, because
-   * an older program would pass the query to the application.
-   */
+  /** The group's version as four returned bytes, or {@link MachineReply.VersionTooLow}. */
   private CompletionStage<GroupReply> read(long endNanos) {
-    return forward(Kind.QUERY, LevelProtocol.query(), endNanos).thenCompose(level -> {
-      if (!(level instanceof GroupReply.Answered(var answer))) {
-        return completedFuture(level);
-      }
-      if (LevelProtocol.levelIn(answer) < MachineHeader.LEVEL) {
-        return completedFuture(onVersion(MachineService.FIRST_VERSION));
-      }
-      return forward(Kind.QUERY, new byte[] {SessionMachine.VERSION_QUERY}, endNanos).thenApply(reply ->
-          reply instanceof GroupReply.Answered(var version) ? onVersion(ByteBuffer.wrap(version).getInt()) : reply);
-    });
+    return forward(Kind.QUERY, new byte[] {SessionMachine.VERSION_QUERY}, endNanos).thenApply(reply ->
+        reply instanceof GroupReply.Answered(var version) ? onVersion(ByteBuffer.wrap(version).getInt()) : reply);
   }
 
   private GroupReply onVersion(int version) {

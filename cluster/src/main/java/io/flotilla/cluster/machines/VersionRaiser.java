@@ -8,6 +8,7 @@ import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.codec.Level;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -35,11 +36,11 @@ import org.slf4j.LoggerFactory;
  * is below the version of its code.
  */
 public final class VersionRaiser {
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   public record GetCodeVersion(String machine, ActorRef<CodeVersion> replyTo) {}
 
   /** The version is 0 if the node lacks the machine. */
-  @Since(MachineHeader.LEVEL)
+  @Since(5)
   public record CodeVersion(int version) {}
 
   /** A replica has started on this node. Its machine keeps {@code version} equal to the group's. */
@@ -52,7 +53,7 @@ public final class VersionRaiser {
   private static final Logger LOG = LoggerFactory.getLogger(VersionRaiser.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(3);
-  private static final Target<GetCodeVersion, CodeVersion> RAISER = Target.since(MachineHeader.LEVEL, NAME, LIMIT);
+  private static final Target<GetCodeVersion, CodeVersion> RAISER = Target.since(Level.FLOOR, NAME, LIMIT);
   private static final int UNKNOWN = 0;
 
   private final NodeContext node;
@@ -98,9 +99,9 @@ public final class VersionRaiser {
     return replica.version().get() < codeVersions.get(GroupKinds.of(replica.groupId()));
   }
 
-  /** Below the level, other nodes may not know the question. Only a leader's log is sure to have all members. */
+  /** Only a leader's log is sure to have all members. */
   private CompletionStage<Void> look(Started replica) {
-    if (!isBelowCode(replica) || node.folderLevel() < MachineHeader.LEVEL) {
+    if (!isBelowCode(replica)) {
       return completedFuture(null);
     }
     return node.questions().statusOf(node.self().id(), replica.groupId(), LIMIT).thenCompose(status -> status

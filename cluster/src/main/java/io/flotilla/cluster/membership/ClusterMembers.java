@@ -6,7 +6,6 @@ import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.codec.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -51,10 +49,9 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
    * The actor's collaborators.
    *
    * @param peers the addresses of the nodes that may be members, and have answered lately
-   * @param level the level of this node's folder. From level 2 on, no node of level 1 can belong to the cluster
    * @param reachable receives the addresses of the reachable members, including this node
    */
-  public record Setup(Supplier<Set<String>> peers, IntSupplier level, ClusterDirectory directory, GroupClient groups,
+  public record Setup(Supplier<Set<String>> peers, ClusterDirectory directory, GroupClient groups,
       Consumer<Set<String>> reachable) {}
 
   private static final Duration TICK = Duration.ofMillis(200);
@@ -63,8 +60,6 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
   private static final int TICKS_BETWEEN_READS = 5;
   /** Pekko monitors a member only once it is up. A member that is still joining after this time has died. */
   private static final int JOINING_TICKS = 25;
-  /** The data centre of all nodes of level 1. */
-  private static final String FIRST_LEVEL_DATA_CENTRE = "default";
 
   private final Setup setup;
   private final Cluster cluster;
@@ -180,15 +175,14 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
     });
   }
 
-  /** A member that runs and is unknown may be about to register. A program of level 1 would exit if it were expelled. */
+  /** A member that runs and is unknown may be about to register. */
   private boolean mustLeave(Member member, Registry registry) {
     List<NodeState> states = registry.nodes().values().stream().filter(node -> node.address().equals(addressOf(member)))
         .map(NodeEntry::state).toList();
     if (!states.stream().allMatch(state -> state == NodeState.REMOVED)) {
       return false;
     }
-    boolean isOfFirstLevel = member.dataCenter().equals(FIRST_LEVEL_DATA_CENTRE);
-    return !isReachable(member) || (isOfFirstLevel ? setup.level().getAsInt() > Level.FIRST : !states.isEmpty());
+    return !isReachable(member) || !states.isEmpty();
   }
 
   private static String addressOf(Member member) {

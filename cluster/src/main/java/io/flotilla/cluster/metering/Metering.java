@@ -146,7 +146,7 @@ final class Metering extends AbstractMatchingBehavior<Metering.Command> {
     }
   }
 
-  /** A group that has made no progress, for example because of its level, waits for the next round. */
+  /** A group that has made no progress waits for the next round. */
   private void onStepEnded(StepEnded ended) {
     inStep.remove(ended.groupId);
     ended.after.filter(after -> after.hasAdvancedFrom(ended.before)).ifPresent(after -> maybeStep(ended.groupId, after));

@@ -21,7 +21,6 @@ public final class QuotaClient {
   public static final int MAX_QUOTAS = 256;
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final String SUBJECT = "quotas need";
 
   private final SectionClient section;
 
@@ -29,9 +28,9 @@ public final class QuotaClient {
     section = new SectionClient(groups, MetaSection.QUOTAS, LIMIT);
   }
 
-  /** Empty if {@code meta} does not answer. A cluster below the level has no quotas. */
+  /** Empty if {@code meta} does not answer. */
   public CompletionStage<Optional<QuotaTable>> read() {
-    return section.read(QuotaTable.CODEC::decodeTrusted).thenApply(reply -> reply.orBelowLevel(QuotaTable.EMPTY));
+    return section.read(QuotaTable.CODEC::decodeTrusted);
   }
 
   /** Without limits, it removes the quota. With {@code asOf}, it changes only the table with that number. */
@@ -41,12 +40,7 @@ public final class QuotaClient {
 
   /** The same with limits that depend on the present ones. A concurrent change is not lost, because the function then runs again. */
   public CompletionStage<AdminReply> amend(QuotaScope scope, UnaryOperator<Optional<QuotaLimits>> next, OptionalLong asOf) {
-    return RegistryChanges.with(SUBJECT, section.read(QuotaTable.CODEC::decodeTrusted), table -> change(table, scope.toString(), next, asOf));
-  }
-
-  /** Done if the cluster can have quotas. */
-  CompletionStage<AdminReply> checkLevel() {
-    return RegistryChanges.with(SUBJECT, section.level(), _ -> new AdminReply.Done().now());
+    return RegistryChanges.with(read(), table -> change(table, scope.toString(), next, asOf));
   }
 
   private CompletionStage<AdminReply> change(QuotaTable table, String prefix, UnaryOperator<Optional<QuotaLimits>> amend, OptionalLong asOf) {
@@ -63,6 +57,6 @@ public final class QuotaClient {
     }
     // A quota is most needed when the cluster is full.
     return section.send(GroupRequest.Kind.RECLAIMING_COMMAND, QuotaTable.CODEC.encode(next), QuotaTable.CODEC::decodeTrusted)
-        .thenCompose(reply -> reply.ifAnswered().map(stored -> change(stored, prefix, amend, asOf)).orElseGet(AdminReply.of(Optional.empty())::now));
+        .thenCompose(reply -> reply.map(stored -> change(stored, prefix, amend, asOf)).orElseGet(AdminReply.of(Optional.empty())::now));
   }
 }

@@ -2,10 +2,9 @@ package io.flotilla.cluster.metering;
 
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.RecordStateMachine;
-import io.flotilla.raft.machine.meter.Meters;
 
 /** The quotas as a section of {@code meta}. A command is the next table, and the reply is the table after the command. */
-@Since(Meters.LEVEL)
+@Since(6)
 public final class QuotaMachine extends RecordStateMachine<QuotaTable, QuotaTable, QuotaTable> {
   private static final long QUOTA_BYTES = 1024;
 

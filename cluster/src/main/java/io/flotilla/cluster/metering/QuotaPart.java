@@ -9,19 +9,19 @@ import io.flotilla.cluster.quota.QuotaLimits;
 import io.flotilla.cluster.quota.QuotaScope;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The quotas in a backup. The restored cluster counts their use again. */
 public record QuotaPart(QuotaClient client) implements BackupPart {
   public static final String NAME = "quotas";
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record SavedQuota(String prefix, QuotaLimits limits) {
     static final RecordCodec<SavedQuota> CODEC = RecordCodec.of(SavedQuota.class);
 
@@ -55,7 +55,7 @@ public record QuotaPart(QuotaClient client) implements BackupPart {
 
   @Override
   public CompletionStage<Loaded> load(Load load) {
-    CompletionStage<?> done = client.checkLevel().thenAccept(QuotaPart::requireDone);
+    CompletionStage<?> done = CompletableFuture.completedFuture(null);
     for (byte[] record : load.records()) {
       done = done.thenCompose(_ -> table()).thenCompose(table -> add(table, PartRefusal.decode(SavedQuota.CODEC, record)));
     }

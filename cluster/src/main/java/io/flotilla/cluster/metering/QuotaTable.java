@@ -3,14 +3,13 @@ package io.flotilla.cluster.metering;
 import io.flotilla.cluster.quota.QuotaLimits;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** All quotas, by the text of their scope. The number rises with each change. */
-@Since(Meters.LEVEL)
+@Since(6)
 public record QuotaTable(long number, SortedMap<String, QuotaLimits> byPrefix) {
   public static final RecordCodec<QuotaTable> CODEC = RecordCodec.of(QuotaTable.class);
   static final QuotaTable EMPTY = new QuotaTable(0, new TreeMap<>());

@@ -11,9 +11,6 @@ import java.util.concurrent.CompletionStage;
  * a record means. Each result fails with a {@link PartRefusal} unless it succeeds. Thread-safe.
  */
 public interface BackupPart {
-  /** The level from which a backup has parts. Below it, release 1.0.0 must be able to restore each backup. */
-  int LEVEL = 3;
-
   /** The records of one moment. One page is read at a time. */
   interface Pages {
     /** Empty after the last page. */

@@ -30,6 +30,8 @@ import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.recovery.RecoveryAdmin;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.upgrade.AutomaticRaise;
+import io.flotilla.cluster.upgrade.LevelGuard;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.cluster.upgrade.Upgrades;
@@ -127,14 +129,17 @@ public final class NodeCore {
         GroupRouter.create(routing, Optional.of(settings.self().id()), actors, platform.time()::nanos, gate.folder()::level, routerRun),
         "group-router", NodeContext.ON_LOOPS);
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
-    return GroupClient.of(router);
+    return new LevelGuard(GroupClient.of(router), directory, platform.time(), floor());
+  }
+
+  private int floor() {
+    return Math.min(Level.FLOOR, platform.highestLevel());
   }
 
   private void followViews() {
     List<String> contacts = Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList();
     node.spawn(ViewProtocol.serve(node.directory(), this::maySeeView), ViewProtocol.NAME);
-    node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH,
-        node::folderLevel), "view-follower");
+    node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH), "view-follower");
   }
 
   /** A cluster client sends its requests straight to the replicas. Without a view, it knows none. */
@@ -184,13 +189,6 @@ public final class NodeCore {
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
     RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
     return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);
-  }
-
-  /** If this node is new and founds a cluster, keeps it unready until the cluster has its level. Call it just before {@link #start}. */
-  public void awaitFirstRaise() {
-    if (node.clusterId().isEmpty() && gate.folder().creatorLevel() >= Level.HIGHEST) {
-      add(new FirstRaise(node, gate, services.wantedGroups())).start();
-    }
   }
 
   private List<StoredNode.Replica> storedReplicas() {
@@ -249,7 +247,7 @@ public final class NodeCore {
 
   private void startPlanning(Consumer<Optional<Overview>> onPlan) {
     Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
-        this::freeBytes, node.health()::sinceStall, node::folderLevel, node.clock());
+        this::freeBytes, node.health()::sinceStall, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
     Planner.Setup setup = new Planner.Setup(settings.placement(), node.directory(), node.actors(), node.groups(), node.clock(), onPlan);
     node.spawnSlow(node.duties().whileLeading(Registry.META, Planner.create(setup)), Planner.NAME);
@@ -260,14 +258,22 @@ public final class NodeCore {
     if (!platform.hasRoom() || budget.isFull()) {
       return 0;
     }
-    boolean maySpill = gate.folder().level() > Level.FIRST && settings.raft().recordsInMemoryBytes().isPresent();
+    boolean maySpill = settings.raft().recordsInMemoryBytes().isPresent();
     return maySpill ? platform.recordRoomBytes().orElse(budget.freeStateBytes()) : budget.freeStateBytes();
   }
 
   private UpgradeAdmin startUpgrader(boolean foundsWithWitness) {
-    Upgrades upgrades = new Upgrades(node.questions(), node.groups());
-    node.spawnBlocking(Upgrader.create(new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(),
-        upgrades, foundsWithWitness)), Upgrader.NAME);
+    Upgrades upgrades = new Upgrades(node.questions(), node.groups(), platform.highestLevel());
+    var setup = new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(), upgrades);
+    node.spawnBlocking(Upgrader.create(setup), Upgrader.NAME);
+    AutomaticRaise raise = new AutomaticRaise(upgrades, gate, node.time(), floor(), foundsWithWitness);
+    node.spawn(raise.behavior(), "automatic-raise");
+    add(new Service() {
+      @Override
+      public List<String> whyNotReady() {
+        return raise.whyNotReady();
+      }
+    });
     return upgrades;
   }
 

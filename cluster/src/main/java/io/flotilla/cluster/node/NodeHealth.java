@@ -12,6 +12,7 @@ import io.flotilla.cluster.health.HealthProtocol.GetConditions;
 import io.flotilla.cluster.health.NodeCondition;
 import io.flotilla.cluster.health.StopNotice;
 import io.flotilla.cluster.host.QuarantineMarks;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Health;
 import io.flotilla.raft.RoleReason;
@@ -49,10 +50,7 @@ public final class NodeHealth implements ClusterHealth {
   void startExchange(Reachability reachability) {
     others = reachability;
     node.spawn(Behaviors.<GetConditions>receiveMessage(question -> {
-      List<NodeCondition> own = conditions();
-      if (node.folderLevel() >= HealthProtocol.LEVEL_OF_STOPPING || own.stream().noneMatch(NodeCondition::isStopping)) {
-        question.replyTo().tell(new Conditions(own));
-      }
+      question.replyTo().tell(new Conditions(conditions()));
       return Behaviors.same();
     }), HealthProtocol.NAME);
   }
@@ -92,7 +90,7 @@ public final class NodeHealth implements ClusterHealth {
     if (nodeId.equals(node.self().id())) {
       return completedFuture(new NodeAnswer.Answered<>(conditions()));
     }
-    Target<GetConditions, Conditions> health = Target.since(HealthProtocol.LEVEL, HealthProtocol.NAME, limit);
+    Target<GetConditions, Conditions> health = Target.since(Level.FLOOR, HealthProtocol.NAME, limit);
     return node.questions().ask(nodeId, health, GetConditions::new).thenApply(answer -> answer.map(Conditions::conditions));
   }
 

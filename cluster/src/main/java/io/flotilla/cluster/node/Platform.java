@@ -7,6 +7,7 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.cluster.host.NodeGate;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.actor.ReplicaSpec;
@@ -67,6 +68,11 @@ public interface Platform {
   /** Empty if the disk's free space does not depend on the data, as in the simulation. */
   default Optional<DiskSpace> diskSpace() {
     return Optional.empty();
+  }
+
+  /** The simulation also plays older programs. */
+  default int highestLevel() {
+    return Level.HIGHEST;
   }
 
   /** Connects a replica to the platform's disk and network. */

@@ -2,10 +2,10 @@ package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.NodeQuestions.Target;
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.GroupManager.QuarantineOutcome;
 import io.flotilla.cluster.host.GroupManager.QuarantineReplica;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 /** Asks nodes to quarantine their replicas. Thread-safe. */
 public record Quarantines(NodeQuestions questions) {
   private static final Target<QuarantineReplica, QuarantineOutcome> MANAGER =
-      Target.since(HealthProtocol.LEVEL, GroupManager.NAME, Duration.ofSeconds(5));
+      Target.since(Level.FLOOR, GroupManager.NAME, Duration.ofSeconds(5));
 
   /**
    * Stops a replica of any node permanently, and keeps its data. It can be repeated.

@@ -46,11 +46,6 @@ public interface Service {
     return Collections.emptySortedSet();
   }
 
-  /** The level that the cluster must have before the wanted groups are created. */
-  default int levelOfGroups() {
-    return GroupKinds.SERVICE_LEVEL;
-  }
-
   /**
    * Called before a group is removed that this node does not want. The removal may still fail, so the service only notes which of its
    * data outside the group belongs to this generation. It returns an obstacle, which continues a sentence that begins with the node's id.

@@ -81,12 +81,6 @@ final class ServiceList {
     return services.stream().flatMap(service -> service.wantedGroups().stream()).toList();
   }
 
-  /** The level that the cluster must have for one of the {@link #wantedGroups}. */
-  int levelOf(String wantedId) {
-    return services.stream().filter(service -> service.wantedGroups().contains(wantedId)).findFirst().orElseThrow()
-        .levelOfGroups();
-  }
-
   /** Returns the obstacle to the removal of the group, if there is one. */
   CompletionStage<Optional<String>> prepareDeletion(String groupId, long generation) {
     if (wantedGroups().contains(groupId)) {

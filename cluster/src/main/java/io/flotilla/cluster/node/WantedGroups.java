@@ -8,6 +8,7 @@ import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,6 @@ final class WantedGroups implements Service {
   private static final String REMOVED = "it was removed; restart this node to create it again";
 
   private final NodeContext node;
-  private final ServiceList services;
   private final List<String> wanted;
   private final LevelClient levels;
   private final RegistryChanges changes;
@@ -37,7 +37,6 @@ final class WantedGroups implements Service {
 
   WantedGroups(NodeContext node, ServiceList services) {
     this.node = node;
-    this.services = services;
     this.wanted = services.wantedGroups();
     this.levels = new LevelClient(node.groups());
     this.changes = new RegistryChanges(node.groups(), node.clock());
@@ -78,9 +77,8 @@ final class WantedGroups implements Service {
 
   private CompletionStage<AdminReply> create(String groupId) {
     return RegistryChanges.with(levels.read(Registry.META), level -> {
-      if (level < services.levelOf(groupId)) {
-        return new AdminReply.Conflict("the cluster is at level %d; unless it is just being bootstrapped, run: flotilla upgrade finish"
-            .formatted(level)).now();
+      if (level < Level.FLOOR) { // Otherwise a node could not go back to a release that lacks the service.
+        return new AdminReply.Conflict("the cluster is at level " + level).now();
       }
       if (node.clusterId().isEmpty()) { // The planner's node would refuse the question, and log that.
         return new AdminReply.Conflict("this node does not know the cluster's id yet").now();

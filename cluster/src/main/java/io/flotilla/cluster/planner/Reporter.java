@@ -13,7 +13,6 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
 import io.flotilla.raft.PeerId;
-import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -25,7 +24,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -52,7 +50,6 @@ public final class Reporter {
   private final List<String> runnableGroups;
   private final LongSupplier freeBytes;
   private final Supplier<Optional<Duration>> sinceStall;
-  private final IntSupplier level;
   private final RaftClock clock;
   private final long startedNanos;
 
@@ -64,7 +61,7 @@ public final class Reporter {
    * @param sinceStall see {@link Probation#reportedUptime}; must be thread-safe
    */
   public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, Set<String> kinds,
-      LongSupplier freeBytes, Supplier<Optional<Duration>> sinceStall, IntSupplier level, RaftClock clock) {
+      LongSupplier freeBytes, Supplier<Optional<Duration>> sinceStall, RaftClock clock) {
     this.runnableGroups = kinds.stream().map(GroupKinds::firstGroupOf).filter(GroupKinds::isOfService).toList();
     this.self = self;
     this.directory = directory;
@@ -72,7 +69,6 @@ public final class Reporter {
     this.meter = meter;
     this.freeBytes = freeBytes;
     this.sinceStall = sinceStall;
-    this.level = level;
     this.clock = clock;
     this.startedNanos = clock.nanos();
   }
@@ -121,7 +117,6 @@ public final class Reporter {
   }
 
   private boolean servesClients(NodeReport.Replica replica) {
-    boolean mayServeAsFollower = level.getAsInt() >= Request.IndexedRead.LEVEL && !PeerId.isWitness(self.id());
-    return replica.leads() || (mayServeAsFollower && replica.hasCaughtUp());
+    return replica.leads() || (!PeerId.isWitness(self.id()) && replica.hasCaughtUp());
   }
 }

@@ -12,7 +12,7 @@ public interface ShardMeter {
   /** The operations are averages since the last call for this group. The list is empty if the group does not reply at once. */
   CompletionStage<List<ShardLoad>> measure(String groupId, List<KeyRange> ranges);
 
-  /** The same at a follower. It counts only its own reads, because the leader counts the writes. Needs level 5. */
+  /** The same at a follower. It counts only its own reads, because the leader counts the writes. */
   default CompletionStage<List<ShardLoad>> measureReads(String groupId, List<KeyRange> ranges) {
     return CompletableFuture.completedFuture(List.of());
   }

@@ -1,7 +1,6 @@
 package io.flotilla.cluster.quota;
 
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +9,7 @@ import java.util.Optional;
  *
  * @param number counts the changes of the quotas, but not of their use
  */
-@Since(Meters.LEVEL)
+@Since(6)
 public record QuotaReport(long number, List<QuotaUse> quotas) {
   public static final QuotaReport NONE = new QuotaReport(0, List.of());
 

@@ -2,7 +2,6 @@ package io.flotilla.cluster.quota;
 
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.meter.Amount;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.text.Quantities;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param isCounted false while a part is still being counted, or its group is silent. The use is then at least the last known one
  */
-@Since(Meters.LEVEL)
+@Since(6)
 public record QuotaUse(String prefix, QuotaLimits limits, Amount used, boolean isCounted) {
   public boolean isFull() {
     return !hasRoomFor(new Amount(1, 1));

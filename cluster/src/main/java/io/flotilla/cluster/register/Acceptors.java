@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -30,18 +29,15 @@ final class Acceptors {
   private final ClusterDirectory directory;
   private final NodeActors actors;
   private final EpochClient meta;
-  private final BooleanSupplier isUpgraded;
   private final AtomicReference<RegisterEpoch> epoch = new AtomicReference<>(RegisterEpoch.NONE);
   private final AtomicBoolean isAskingMeta = new AtomicBoolean();
   private final AtomicLong nextRefreshNanos;
 
-  /** {@code isUpgraded} says whether all nodes are known to understand the messages, even without an answer of {@code meta}. */
-  Acceptors(ClientTime time, ClusterDirectory directory, NodeActors actors, GroupClient groups, BooleanSupplier isUpgraded) {
+  Acceptors(ClientTime time, ClusterDirectory directory, NodeActors actors, GroupClient groups) {
     this.time = time;
     this.directory = directory;
     this.actors = actors;
     this.meta = new EpochClient(groups);
-    this.isUpgraded = isUpgraded;
     this.nextRefreshNanos = new AtomicLong(time.nanos());
   }
 
@@ -93,11 +89,9 @@ final class Acceptors {
 
   /** The nodes answer even while {@code meta} has no leader. */
   private void askNodes(Consumer<RegisterEpoch> onFound) {
-    if (epoch().exists() || isUpgraded.getAsBoolean()) {
-      directory.latest().addresses().keySet().stream().filter(node -> !PeerId.isWitness(node)).forEach(node ->
-          ask(node, RegisterEpoch.NONE, new Question.Count())
-              .thenRun(() -> Optional.of(epoch()).filter(RegisterEpoch::exists).ifPresent(onFound)));
-    }
+    directory.latest().addresses().keySet().stream().filter(node -> !PeerId.isWitness(node)).forEach(node ->
+        ask(node, RegisterEpoch.NONE, new Question.Count())
+            .thenRun(() -> Optional.of(epoch()).filter(RegisterEpoch::exists).ifPresent(onFound)));
   }
 
   void tellAll(AcceptorProtocol.Ask ask) {

@@ -45,13 +45,9 @@ final class EpochClient {
         successorIn(read, epoch).filter(next -> !next.acceptors().equals(epoch.acceptors())).isPresent());
   }
 
-  boolean isLevelTooLow() {
-    return section.isLevelTooLow();
-  }
-
   /** The first request creates the first epoch. So a cluster that uses no registers never sweeps, and no drain waits. */
   CompletionStage<Optional<RegisterEpoch>> readOrCreate() {
-    return ifAnswered(read(), epoch -> epoch.exists() || isLevelTooLow() ? completedFuture(Optional.of(epoch))
+    return ifAnswered(read(), epoch -> epoch.exists() ? completedFuture(Optional.of(epoch))
         : ifAnswered(successorOf(epoch), this::advance));
   }
 
@@ -81,15 +77,14 @@ final class EpochClient {
   }
 
   private CompletionStage<Optional<RegisterEpoch>> send(GroupRequest.Kind kind, byte[] payload) {
-    return section.send(kind, payload, EpochClient::decode)
-        .thenApply(reply -> reply.orBelowLevel(Optional.of(RegisterEpoch.NONE)).flatMap(epoch -> epoch));
+    return section.send(kind, payload, EpochClient::decode).thenApply(reply -> reply.flatMap(epoch -> epoch));
   }
 
   private static Optional<RegisterEpoch> decode(byte[] result) {
     try {
       return Optional.of(RegisterEpoch.CODEC.decode(result));
     } catch (MalformedException _) {
-      return Optional.empty(); // A stale query has reached a replica that is still at level 1, and lacks the section.
+      return Optional.empty(); // A stale query has reached a replica that has not replayed the raise that adds the section.
     }
   }
 

@@ -6,9 +6,8 @@ import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.RecordStateMachine;
 
 /** The registers' epoch as a section of {@code meta}. Each reply is the epoch after the command. */
-@Since(EpochMachine.LEVEL)
+@Since(2)
 public final class EpochMachine extends RecordStateMachine<RegisterEpoch, EpochMachine.Command, RegisterEpoch> {
-  static final int LEVEL = 2;
   private static final long NODE_BYTES = 256;
 
   public sealed interface Command {
@@ -16,7 +15,7 @@ public final class EpochMachine extends RecordStateMachine<RegisterEpoch, EpochM
   }
 
   /** Changes nothing unless {@code next} directly follows the present epoch. So it may be repeated or late. */
-  @Since(LEVEL)
+  @Since(2)
   public record Advance(RegisterEpoch next) implements Command {}
 
   public EpochMachine() {

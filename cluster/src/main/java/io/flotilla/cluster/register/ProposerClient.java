@@ -27,8 +27,6 @@ public final class ProposerClient implements RegisterClient {
   /** A list may have megabytes, so it counts as this many requests. */
   private static final int WEIGHT_OF_LIST = 32;
   private static final Duration EPOCH_POLL = Duration.ofMillis(10);
-  /** A new cluster may take over three seconds to reach its level, and its first request should not fail for that. */
-  private static final Duration LEVEL_WAIT = Duration.ofSeconds(4);
 
   private final Acceptors acceptors;
   private final ClientTime time;
@@ -46,7 +44,7 @@ public final class ProposerClient implements RegisterClient {
   /** Starts a proposer outside the nodes, which ends with the actor system. Its first request needs a leader of {@code meta}. */
   public static RegisterClient start(ClientTime time, ClusterDirectory directory, NodeActors actors, GroupClient groups,
       Duration requestLimit) {
-    Acceptors acceptors = new Acceptors(time, directory, actors, groups, () -> false);
+    Acceptors acceptors = new Acceptors(time, directory, actors, groups);
     return new ProposerClient(acceptors, time.system().systemActorOf(
         ProposerActor.create(acceptors, new SecureRandom(), RegisterEvents.NONE), "register-proposer-" + UUID.randomUUID(), Props.empty()),
         requestLimit);
@@ -84,9 +82,8 @@ public final class ProposerClient implements RegisterClient {
     if (acceptors.epoch().exists()) {
       return run(request, false, leastVersion, untilNanos).thenApply(Proposer.Finish::reply);
     }
-    boolean isLevelTooLow = acceptors.meta().isLevelTooLow();
-    if (time.until(untilNanos).isZero() || (isLevelTooLow && time.nanos() - startNanos >= LEVEL_WAIT.toNanos())) {
-      return notApplied(isLevelTooLow ? Reason.LEVEL_TOO_LOW : Reason.NO_QUORUM);
+    if (time.until(untilNanos).isZero()) {
+      return notApplied(Reason.NO_QUORUM);
     }
     acceptors.refresh();
     return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, leastVersion, startNanos));
@@ -123,7 +120,7 @@ public final class ProposerClient implements RegisterClient {
       if (found.isEmpty() || found.get().exists()) {
         return time.after(EPOCH_POLL).thenCompose(_ -> listUntil(untilNanos));
       }
-      return acceptors.meta().isLevelTooLow() ? notApplied(Reason.LEVEL_TOO_LOW) : acceptors.meta().successorOf(RegisterEpoch.NONE)
+      return acceptors.meta().successorOf(RegisterEpoch.NONE)
           .thenApply(first -> new RegisterReply.Listed(List.of(), first.orElse(RegisterEpoch.NONE).nodes(), 0));
     });
   }

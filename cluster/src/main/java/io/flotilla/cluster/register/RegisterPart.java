@@ -47,8 +47,7 @@ public final class RegisterPart implements BackupPart {
 
   @Override
   public CompletionStage<Boolean> hasData() {
-    return client.list().thenApply(reply -> reply instanceof RegisterReply.Listed listed ? !listed.names().isEmpty()
-        : !reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW)));
+    return client.list().thenApply(reply -> !(reply instanceof RegisterReply.Listed listed && listed.names().isEmpty()));
   }
 
   @Override
@@ -122,9 +121,6 @@ public final class RegisterPart implements BackupPart {
     return client.list().thenCompose(reply -> {
       if (reply instanceof RegisterReply.Listed listed) {
         return inTurns(listed.names(), name -> raise(name, unusedNumber)).thenApply(_ -> true);
-      }
-      if (reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW))) {
-        return completedFuture(true);
       }
       throw refusalOf(reply);
     });

@@ -39,7 +39,6 @@ public sealed interface RegisterReply {
 
   /** Why a request was not applied. */
   enum Reason {
-    LEVEL_TOO_LOW("registers need level 2, but the cluster is at level 1; run: flotilla upgrade finish"),
     NO_QUORUM("too few of the nodes that store the registers responded in time"),
     CONTENDED("other requests for this register came first until the time was up"),
     OVERLOADED("overloaded: too many requests for registers in progress"),

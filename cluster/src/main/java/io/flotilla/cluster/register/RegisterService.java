@@ -24,8 +24,7 @@ public final class RegisterService implements Service {
   }
 
   public RegisterService(NodeContext node, Duration requestLimit, RegisterEvents events, RegisterLimits limits) {
-    acceptors = new Acceptors(node.time(), node.directory(), node.actors(), node.groups(),
-        () -> MetaSection.EPOCH.existsAt(node.folderLevel()));
+    acceptors = new Acceptors(node.time(), node.directory(), node.actors(), node.groups());
     client = new ProposerClient(acceptors,
         node.spawnOnLoops(ProposerActor.create(acceptors, node.newRandom(), events), "register-proposer"), requestLimit);
     if (!node.isWitness()) {

@@ -2,10 +2,8 @@ package io.flotilla.cluster.register;
 
 import io.flotilla.cluster.duty.Rounds;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.registry.MetaSection;
 import io.flotilla.cluster.registry.Registry;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -43,8 +41,7 @@ final class Sweeper {
   }
 
   private CompletionStage<?> maybeSweep() {
-    return !MetaSection.EPOCH.existsAt(node.folderLevel()) ? CompletableFuture.completedFuture(null)
-        : sweeps.create(this::onStuck).maybeRun().thenAccept(swept -> swept.ifPresent(this::onSwept));
+    return sweeps.create(this::onStuck).maybeRun().thenAccept(swept -> swept.ifPresent(this::onSwept));
   }
 
   private synchronized void onStuck(RegisterEpoch epoch) {

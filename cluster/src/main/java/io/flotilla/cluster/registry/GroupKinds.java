@@ -16,7 +16,7 @@ public final class GroupKinds {
   public static final String SERVICE_ID_RULE = "a kind other than kv and meta, an underscore and a number, such as counter_1";
 
   /** The level that introduced the groups of services. */
-  public static final int SERVICE_LEVEL = 2;
+  private static final int SERVICE_LEVEL = 2;
 
   private static final Pattern SERVICE_ID = Pattern.compile("(?!kv_|meta_)[a-z][a-z0-9-]{0,26}_[0-9]{1,4}");
 

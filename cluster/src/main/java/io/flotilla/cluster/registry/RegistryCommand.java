@@ -57,9 +57,8 @@ public sealed interface RegistryCommand extends RegistryInput {
    * An operator's command, with the registry's number from before its first copy was sent. It changes no node, group or shard that has changed
    * since. Otherwise a late copy could remove a group that was created again.
    */
-  @Since(AsOf.LEVEL)
+  @Since(3)
   record AsOf(long number, RegistryCommand command) implements RegistryCommand {
-    public static final int LEVEL = 3;
     /** The command line recognises the refusal of a late request by these words. */
     public static final String OUTDATED = KnownTexts.OUTDATED;
   }
@@ -82,7 +81,7 @@ public sealed interface RegistryCommand extends RegistryInput {
   record RemoveGroup(String id) implements RegistryCommand {}
 
   /** Removes the group of a service with its data. Always sent inside {@link AsOf}, which names the incarnation. */
-  @Since(AsOf.LEVEL)
+  @Since(3)
   record DeleteServiceGroup(String id) implements RegistryCommand {}
 
   /** An operator's choice of members, which pins the group. */

@@ -9,8 +9,6 @@ import java.util.Optional;
 
 /** The registry as a replicated state machine, for the group {@code meta}. */
 public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryInput, RegistryReply> {
-  public static final String WITNESS_NEEDS_UPGRADE =
-      "a witness needs level 2, but the cluster is at level 1; run: flotilla upgrade finish";
 
   /** Approximate memory of one node or group. */
   private static final long ENTRY_BYTES = 1024;
@@ -34,7 +32,7 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
     }
     // A program of level 1 refuses such an id too.
     if (level() == Level.FIRST && command instanceof RegistryCommand first && Registry.namesWitness(first)) {
-      return registry.refused(Reason.INVALID, "%s", WITNESS_NEEDS_UPGRADE);
+      return registry.refused(Reason.INVALID, "a witness needs level 2, but the cluster is at level 1");
     }
     recent.add(registry);
     Outcome<Registry, RegistryReply> outcome = RegistryInput.apply(registry, command);

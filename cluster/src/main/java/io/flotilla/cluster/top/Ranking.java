@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param port empty for all ports
  */
-@Since(TopProtocol.LEVEL)
+@Since(5)
 public record Ranking(Measure by, Optional<ClientPort> port) {
   /** What the rows are ordered by. */
   public enum Measure {

@@ -13,22 +13,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 public sealed interface TopProtocol {
   /** The name of the answering actor under the user guardian. */
   String NAME = "top";
-  int LEVEL = 5;
-  int THROTTLED_LEVEL = 6;
   /** The rows of each dimension in an answer. This keeps it below 200 KB. */
   int MAX_ROWS = 100;
 
-  /** What the answering actor receives. */
-  sealed interface Question extends TopProtocol {}
-
-  @Since(LEVEL)
-  record GetBusiest(Ranking ranking, ActorRef<Busiest> replyTo) implements Question {}
-
-  @Since(THROTTLED_LEVEL)
-  record GetTraffic(Ranking ranking, ActorRef<Traffic> replyTo) implements Question {}
+  @Since(6)
+  record GetTraffic(Ranking ranking, ActorRef<Traffic> replyTo) implements TopProtocol {}
 
   /** The busiest, and the users whose requests have waited for admission. */
-  @Since(THROTTLED_LEVEL)
+  @Since(6)
   record Traffic(Busiest busiest, List<Waits> throttled) implements TopProtocol {
     public Traffic {
       throttled = List.copyOf(throttled);
@@ -36,7 +28,7 @@ public sealed interface TopProtocol {
   }
 
   /** The names are escaped, because a key that is not UTF-8 would survive neither this message nor JSON. */
-  @Since(LEVEL)
+  @Since(5)
   record Busiest(Duration window, List<Usage> rows) implements TopProtocol {
     public Busiest {
       rows = List.copyOf(rows);

@@ -1,16 +1,13 @@
 package io.flotilla.cluster.top;
 
-import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeAnswer;
-import io.flotilla.cluster.NodeQuestions;
 import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.throttle.Waits;
 import io.flotilla.cluster.top.TopProtocol.Busiest;
-import io.flotilla.cluster.top.TopProtocol.GetBusiest;
 import io.flotilla.cluster.top.TopProtocol.GetTraffic;
-import io.flotilla.cluster.top.TopProtocol.Question;
 import io.flotilla.cluster.top.TopProtocol.Traffic;
+import io.flotilla.codec.Level;
 import io.flotilla.traffic.Usage;
 import io.flotilla.traffic.Usage.Dimension;
 import java.time.Duration;
@@ -18,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -27,24 +23,20 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * The busiest clients and keys of the last minute, added up over the nodes. Only the totals are always exact.
  *
  * @param windows by node that has answered, the time that its rows cover
- * @param unaskedNodes all other nodes before the upgrade to level 5 is finished. An older program could not read the question
+ * @param unaskedNodes all other nodes below the floor. An older program could not read the question
  * @param rows with escaped names. Within each dimension, the busiest is first
- * @param throttled the longest waits first. Below level 6, it has only those at this node
+ * @param throttled the longest waits first
  */
 public record TopSurvey(SortedMap<String, Duration> windows, List<String> silentNodes, List<String> unaskedNodes,
     List<Usage> rows, List<Waits> throttled) {
   /** Longer than that of other surveys, because the overloaded nodes matter most. */
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
-  private static final Target<GetTraffic, Traffic> TRAFFIC = Target.since(TopProtocol.THROTTLED_LEVEL, TopProtocol.NAME, ASK_LIMIT);
-  private static final Target<GetBusiest, Busiest> BUSIEST = Target.since(TopProtocol.LEVEL, TopProtocol.NAME, ASK_LIMIT);
+  private static final Target<GetTraffic, Traffic> TRAFFIC = Target.since(Level.FLOOR, TopProtocol.NAME, ASK_LIMIT);
 
   /** From now on, the node answers surveys. Call this while the node starts. */
   public static void serve(NodeContext node) {
-    node.spawnSlow(Behaviors.<Question>receiveMessage(question -> {
-      switch (question) {
-        case GetBusiest(var ranking, var replyTo) -> replyTo.tell(trafficOf(node, ranking).busiest());
-        case GetTraffic(var ranking, var replyTo) -> replyTo.tell(trafficOf(node, ranking));
-      }
+    node.spawnSlow(Behaviors.<GetTraffic>receiveMessage(question -> {
+      question.replyTo().tell(trafficOf(node, question.ranking()));
       return Behaviors.same();
     }), TopProtocol.NAME);
   }
@@ -56,16 +48,8 @@ public record TopSurvey(SortedMap<String, Duration> windows, List<String> silent
 
   /** The limit applies only to the sums, because a client that spreads its requests may be the busiest on no single node. */
   public static CompletionStage<TopSurvey> gather(NodeContext node, Ranking ranking, int limit) {
-    NodeQuestions questions = node.questions();
-    return Asks.gatherById(questions.allNodes(), id -> ask(questions, id, ranking))
+    return node.questions().askAll(TRAFFIC, replyTo -> new GetTraffic(ranking, replyTo))
         .thenApplyAsync(answers -> of(answers, ranking, limit), node.system().executionContext());
-  }
-
-  private static CompletionStage<NodeAnswer<Traffic>> ask(NodeQuestions questions, String id, Ranking ranking) {
-    return questions.ask(id, TRAFFIC, replyTo -> new GetTraffic(ranking, replyTo)).thenCompose(answer -> answer instanceof NodeAnswer.TooOld
-        ? questions.ask(id, BUSIEST, replyTo -> new GetBusiest(ranking, replyTo))
-            .thenApply(busiest -> busiest.map(only -> new Traffic(only, List.of())))
-        : CompletableFuture.completedFuture(answer));
   }
 
   private static TopSurvey of(SortedMap<String, NodeAnswer<Traffic>> answers, Ranking ranking, int limit) {

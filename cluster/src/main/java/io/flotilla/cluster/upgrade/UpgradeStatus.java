@@ -35,27 +35,27 @@ public record UpgradeStatus(SortedMap<String, Optional<NodeVersion>> nodes, Sort
       return Optional.empty();
     }
     if (level().orElse(0) >= Level.HIGHEST) {
-      return Optional.of(describeWaiting(groupsBelowHighest()));
+      return Optional.of(describeWaiting(groupsBelowHighest(), Level.HIGHEST));
     }
     boolean hasBegun = nodes.values().stream().flatMap(Optional::stream).anyMatch(node -> node.folderLevel() >= Level.HIGHEST);
-    return obstacle(nodes).or(() -> Optional.of(hasBegun ? "the last step has begun, so no node can go back; " + FINISH : FINISH));
+    return obstacle(nodes, Level.HIGHEST).or(() -> Optional.of(hasBegun ? "the last step has begun, so no node can go back; " + FINISH : FINISH));
   }
 
-  static String describeWaiting(List<String> groups) {
-    return "%s will be raised to level %d as soon as a leader responds".formatted(String.join(", ", groups), Level.HIGHEST);
+  static String describeWaiting(List<String> groups, int level) {
+    return "%s will be raised to level %d as soon as a leader responds".formatted(String.join(", ", groups), level);
   }
 
-  /** Why the level cannot be raised with these nodes. */
-  static Optional<String> obstacle(SortedMap<String, Optional<NodeVersion>> nodes) {
-    List<String> obstacles = nodes.keySet().stream().flatMap(id -> obstacle(id, nodes.get(id)).stream()).toList();
+  /** Why these nodes cannot reach the level. */
+  static Optional<String> obstacle(SortedMap<String, Optional<NodeVersion>> nodes, int level) {
+    List<String> obstacles = nodes.keySet().stream().flatMap(id -> obstacle(id, nodes.get(id), level).stream()).toList();
     return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", obstacles));
   }
 
-  private static Optional<String> obstacle(String id, Optional<NodeVersion> node) {
+  private static Optional<String> obstacle(String id, Optional<NodeVersion> node, int level) {
     if (node.isEmpty()) {
-      return Optional.of(id + " does not respond; upgrade it, or drain and remove it");
+      return Optional.of(id + " does not respond; start it with this version (if its data is lost, with an empty folder), or remove it");
     }
-    if (node.get().highestLevel() < Level.HIGHEST) {
+    if (node.get().highestLevel() < level) {
       return Optional.of(id + " runs an older version; upgrade it, or drain and remove it");
     }
     return node.get().hasClusterId() ? Optional.empty()

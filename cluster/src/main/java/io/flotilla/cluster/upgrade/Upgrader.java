@@ -15,7 +15,7 @@ import io.flotilla.raft.actor.ReplicaStatus;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -25,12 +25,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A node's part in an upgrade. It reports the node's version, and raises its data folder on request. While the node leads
- * {@code meta}, it also takes the steps that need no operator: it finishes a new cluster, and raises each group that is
- * below the level of {@code meta}.
+ * {@code meta}, it also raises each group that is below the level of {@code meta}, as each new group is.
  *
  * <p>It writes to the disk, so it must run on a dispatcher for blocking work.
- *
- * <p>It polls instead of running as a duty, because it also acts on a follower.
  */
 public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   public sealed interface Command {}
@@ -46,8 +43,13 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
 
   private record MetaStatus(ReplicaStatus status) implements Command {}
 
-  /** The registry whose groups all have this level now. Empty if some do not. */
-  private record Raised(Optional<Registry> registry, int level) implements Command {}
+  /** All groups of this registry have the level. */
+  private record Raised(Registry registry, int level) implements Command {
+    boolean covers(GroupEntry group, int wanted) {
+      GroupEntry known = registry.groups().get(group.id());
+      return level >= wanted && known != null && known.createdNumber() == group.createdNumber();
+    }
+  }
 
   private record RaiseFailed(Throwable cause) implements Command {}
 
@@ -55,10 +57,8 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
    * The upgrader's collaborators.
    *
    * @param version the program's version, for operators
-   * @param foundsWithWitness whether {@code meta} must be raised before the cluster can be founded
    */
-  public record Setup(Contact self, String version, NodeGate gate, ClusterDirectory directory, NodeActors actors, Upgrades upgrades,
-      boolean foundsWithWitness) {}
+  public record Setup(Contact self, String version, NodeGate gate, ClusterDirectory directory, NodeActors actors, Upgrades upgrades) {}
 
   /** The actor's name under the user guardian. */
   public static final String NAME = "upgrader";
@@ -68,9 +68,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   private final Setup setup;
   private final FolderLevel folder;
   private final ActorRef<ReplicaStatus> statuses;
-  /** All groups of this registry have {@link #raisedLevel}. */
-  private Registry raised = Registry.EMPTY;
-  private int raisedLevel = Level.FIRST;
+  private Raised raised = new Raised(Registry.EMPTY, Level.FIRST);
   private boolean isRaising;
 
   private Upgrader(ActorContext<Command> context, Setup setup) {
@@ -97,7 +95,10 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
       case RaiseFolder(var level, var replyTo) -> onRaiseFolder(level, replyTo);
       case Tick _ -> onTick();
       case MetaStatus(var status) -> onMetaStatus(status);
-      case Raised(var registry, var level) -> onRaised(registry, level);
+      case Raised latest -> {
+        isRaising = false;
+        raised = latest;
+      }
       case RaiseFailed(var cause) -> {
         isRaising = false;
         getContext().getLog().error("{} cannot raise the levels of the groups", setup.self().id(), cause);
@@ -108,11 +109,11 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
 
   private NodeVersion version() {
     boolean hasClusterId = setup.gate().identity().clusterId().isPresent();
-    return new NodeVersion(setup.self().id(), setup.version(), Level.HIGHEST, folder.level(), hasClusterId);
+    return new NodeVersion(setup.self().id(), setup.version(), setup.upgrades().highestLevel(), folder.level(), hasClusterId);
   }
 
   private void onRaiseFolder(int level, ActorRef<NodeVersion> replyTo) {
-    if (level > folder.level() && level <= Level.HIGHEST) {
+    if (level > folder.level() && level <= setup.upgrades().highestLevel()) {
       try {
         folder.raiseTo(level);
         getContext().getLog().info("{} has raised its data folder to level {}", setup.self().id(), level);
@@ -123,67 +124,32 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
     replyTo.tell(version());
   }
 
+  /** The folder is raised before {@code meta}, so its level announces a raise. */
   private void onTick() {
-    int level = wantedLevel();
-    if (level > Level.FIRST && !isRaising && setup.directory().latest().version() > raisedTo(level).number()) {
+    boolean mayHaveWork = raised.level < folder.level() || raised.registry.number() < setup.directory().latest().version();
+    if (mayHaveWork && folder.level() > Level.FIRST && !isRaising) {
       setup.actors().replica(setup.self().address(), Registry.META).tell(new RaftPeer.GetStatus(statuses));
     }
   }
 
-  /** Until the operator finishes an upgrade, the cluster keeps the level of its folders. New groups must get that level too. */
-  private int wantedLevel() {
-    return isOfNewCluster() ? Level.HIGHEST : folder.level();
-  }
-
-  /** The last registry whose groups are all known to have this level. */
-  private Registry raisedTo(int level) {
-    return level == raisedLevel ? raised : Registry.EMPTY;
-  }
-
-  /** A cluster that this version has founded has no older version to go back to. */
-  private boolean isOfNewCluster() {
-    return setup.gate().identity().isFounder() && folder.creatorLevel() >= Level.HIGHEST;
-  }
-
   private void onMetaStatus(ReplicaStatus status) {
-    if (isRaising || !(status.isLeader() || mustFinishForLeader(status))) {
-      return;
-    }
-    isRaising = true;
-    int level = wantedLevel();
-    getContext().pipeToSelf(raise(raisedTo(level), level, isOfNewCluster()),
-        (registry, failure) -> failure == null ? new Raised(registry, level) : new RaiseFailed(failure));
-  }
-
-  /** A leader that has joined later does not know that the cluster is new. The founders' replicas have the number 0. */
-  private boolean mustFinishForLeader(ReplicaStatus meta) {
-    return isOfNewCluster() && raisedLevel < Level.HIGHEST && meta.leaderId().filter(leader -> leader.number() > 0).isPresent();
-  }
-
-  private void onRaised(Optional<Registry> registry, int level) {
-    isRaising = false;
-    if (registry.isPresent()) {
-      raised = registry.get();
-      raisedLevel = level;
+    if (status.isLeader() && !isRaising) {
+      isRaising = true;
+      getContext().pipeToSelf(catchUp(raised), (next, failure) -> failure == null ? next : new RaiseFailed(failure));
     }
   }
 
-  /** Returns the registry if all of its groups have the level afterwards. Runs on other threads. */
-  private CompletionStage<Optional<Registry>> raise(Registry before, int level, boolean isNew) {
+  /** Returns {@code before} if a group has not answered. Runs on other threads. */
+  private CompletionStage<Raised> catchUp(Raised before) {
     Upgrades upgrades = setup.upgrades();
-    return upgrades.readRegistry().thenCompose(read -> {
-      if (read.isEmpty() && setup.foundsWithWitness()) {
-        return upgrades.raiseBeforeFounding().thenApply(_ -> read);
+    return upgrades.readLevel().thenCompose(level -> upgrades.readRegistry().thenCompose(registry -> {
+      if (level.isEmpty() || registry.isEmpty()) {
+        return CompletableFuture.completedFuture(before);
       }
-      List<String> added = read.stream().flatMap(registry -> registry.groups().values().stream())
-          .filter(group -> !isIn(before, group)).map(GroupEntry::id).toList();
-      CompletionStage<AdminReply> outcome = isNew && added.contains(Registry.META) ? upgrades.finish() : upgrades.catchUp(added, level);
-      return outcome.thenApply(reply -> read.filter(_ -> reply instanceof AdminReply.Done));
-    });
-  }
-
-  private static boolean isIn(Registry registry, GroupEntry group) {
-    GroupEntry known = registry.groups().get(group.id());
-    return known != null && known.createdNumber() == group.createdNumber();
+      List<String> behind =
+          registry.get().groups().values().stream().filter(group -> !before.covers(group, level.get())).map(GroupEntry::id).toList();
+      return upgrades.raiseGroups(behind, level.get())
+          .thenApply(reply -> reply instanceof AdminReply.Done ? new Raised(registry.get(), level.get()) : before);
+    }));
   }
 }

@@ -12,7 +12,6 @@ import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryStateMachine;
-import io.flotilla.codec.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -45,8 +44,11 @@ public final class Upgrades implements UpgradeAdmin {
   private final NodeQuestions questions;
   private final RegistryClient meta;
   private final LevelClient levels;
+  private final int highestLevel;
 
-  public Upgrades(NodeQuestions questions, GroupClient groups) {
+  /** @param highestLevel that of this program */
+  public Upgrades(NodeQuestions questions, GroupClient groups, int highestLevel) {
+    this.highestLevel = highestLevel;
     this.questions = questions;
     this.meta = new RegistryClient(groups);
     this.levels = new LevelClient(groups);
@@ -61,58 +63,62 @@ public final class Upgrades implements UpgradeAdmin {
 
   @Override
   public CompletionStage<AdminReply> finish() {
-    return finish(1);
+    return raiseTo(highestLevel);
   }
 
-  private CompletionStage<AdminReply> finish(int attempt) {
-    return RegistryChanges.with(levels.read(Registry.META), level -> RegistryChanges.with(readRegistry(), registry ->
-        level >= Level.HIGHEST ? raiseGroups(registry.groups().keySet(), level) : checkNodes(registry, attempt)));
+  int highestLevel() {
+    return highestLevel;
   }
 
-  /** Raises {@code meta} while its registry has no groups. The founders must raise their own folders. */
+  /** The cluster's level. Empty if {@code meta} has no leader. */
+  CompletionStage<Optional<Integer>> readLevel() {
+    return levels.read(Registry.META);
+  }
+
+  CompletionStage<AdminReply> raiseTo(int wanted) {
+    return raiseTo(wanted, 1);
+  }
+
+  private CompletionStage<AdminReply> raiseTo(int wanted, int attempt) {
+    return RegistryChanges.with(readLevel(), level -> RegistryChanges.with(readRegistry(), registry ->
+        level >= wanted ? raiseGroups(registry.groups().keySet(), level) : checkNodes(registry, wanted, attempt)));
+  }
+
+  /** Raises {@code meta} even while its registry has no groups. The founders must raise their own folders. */
   CompletionStage<AdminReply> raiseBeforeFounding() {
-    return RegistryChanges.with(meta.read(ASK_LIMIT),
-        registry -> registry.groups().isEmpty() ? checkNodes(registry, 1) : new AdminReply.Done().now());
+    return RegistryChanges.with(meta.read(ASK_LIMIT), registry -> checkNodes(registry, highestLevel, 1));
   }
 
-  private CompletionStage<AdminReply> checkNodes(Registry registry, int attempt) {
-    return versions(registry).thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
-        .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseFolders(registry, attempt)));
+  private CompletionStage<AdminReply> checkNodes(Registry registry, int wanted, int attempt) {
+    return versions(registry).thenCompose(nodes -> UpgradeStatus.obstacle(nodes, wanted)
+        .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseFolders(registry, wanted, attempt)));
   }
 
-  private CompletionStage<AdminReply> raiseFolders(Registry registry, int attempt) {
-    return Asks.gatherById(nodesOf(registry), node -> ask(node, replyTo -> new Upgrader.RaiseFolder(Level.HIGHEST, replyTo))
-        .thenApply(answer -> answer.filter(version -> version.folderLevel() >= Level.HIGHEST)))
-        .thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
-            .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseMeta(registry, attempt)));
+  private CompletionStage<AdminReply> raiseFolders(Registry registry, int wanted, int attempt) {
+    return Asks.gatherById(nodesOf(registry), node -> ask(node, replyTo -> new Upgrader.RaiseFolder(wanted, replyTo))
+        .thenApply(answer -> answer.filter(version -> version.folderLevel() >= wanted)))
+        .thenCompose(nodes -> UpgradeStatus.obstacle(nodes, wanted)
+            .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseMeta(registry, wanted, attempt)));
   }
 
   /** If the registry has changed, a node of the older version may have joined since the nodes were asked. */
-  private CompletionStage<AdminReply> raiseMeta(Registry registry, int attempt) {
+  private CompletionStage<AdminReply> raiseMeta(Registry registry, int wanted, int attempt) {
     byte[] hasChanged = RegistryStateMachine.newerThan(registry.number());
-    return levels.raiseUnless(Registry.META, Level.HIGHEST, hasChanged).thenCompose(level -> {
+    return levels.raiseUnless(Registry.META, wanted, hasChanged).thenCompose(level -> {
       if (level.isEmpty()) {
         return AdminReply.of(Optional.empty()).now();
       }
-      return level.get() >= Level.HIGHEST || attempt < MAX_ATTEMPTS ? finish(attempt + 1)
+      return level.get() >= wanted || attempt < MAX_ATTEMPTS ? raiseTo(wanted, attempt + 1)
           : new AdminReply.Conflict("the nodes and groups keep changing; try again, or run: flotilla balance off").now();
     });
   }
 
-  /** Raises these groups to the level of {@code meta}, if that has reached the wanted level already. */
-  CompletionStage<AdminReply> catchUp(List<String> groups, int wantedLevel) {
-    if (groups.isEmpty()) {
-      return new AdminReply.Done().now();
-    }
-    return RegistryChanges.with(levels.read(Registry.META), level -> level >= wantedLevel ? raiseGroups(groups, level)
-        : new AdminReply.Conflict("meta is at level " + level).now());
-  }
-
-  private CompletionStage<AdminReply> raiseGroups(Collection<String> groups, int level) {
+  /** The group {@code meta} must have reached the level already. */
+  CompletionStage<AdminReply> raiseGroups(Collection<String> groups, int level) {
     return Asks.gatherById(groups, group -> levels.raise(group, level)).thenApply(raised -> {
       List<String> left = groups.stream().filter(group -> raised.get(group).orElse(0) < level).toList();
       return left.isEmpty() ? new AdminReply.Done()
-          : new AdminReply.InProgress(UpgradeStatus.describeWaiting(left), "cluster/upgrade");
+          : new AdminReply.InProgress(UpgradeStatus.describeWaiting(left, level), "cluster/upgrade");
     });
   }
 

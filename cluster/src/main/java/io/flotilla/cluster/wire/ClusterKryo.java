@@ -56,7 +56,6 @@ public final class ClusterKryo extends RecordModule {
         entry(426, GroupManager.QuarantineOutcome.class),
         entry(427, VersionRaiser.GetCodeVersion.class),
         entry(428, VersionRaiser.CodeVersion.class),
-        entry(429, TopProtocol.GetBusiest.class),
         entry(430, TopProtocol.Busiest.class),
         entry(431, GroupManager.Introduce.class),
         entry(432, TopProtocol.GetTraffic.class),

@@ -27,6 +27,6 @@ class GroupViewTest {
 
   private static ClusterAdmin.ReplicaView replica(String node, Optional<Failover> failover) {
     String role = failover.isPresent() ? "leader" : "follower";
-    return new ClusterAdmin.ReplicaView(node, role, 1, 1, 1, 1, 0, Optional.empty(), Optional.empty(), failover);
+    return new ClusterAdmin.ReplicaView(node, role, 1, 1, 1, 1, 0, 0, 0, failover);
   }
 }

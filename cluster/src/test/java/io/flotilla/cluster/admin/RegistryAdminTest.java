@@ -55,6 +55,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RegistryAdminTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  private static final ClusterAdmin.ReplicaView LEADER = new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5, 100, 900, Optional.empty());
+
   private final FakeMeta meta = new FakeMeta();
   /** The admin gives a replica less than a second to answer. In this system, that time passes only when the test says so. */
   private final ActorTestKit asking = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
@@ -64,8 +66,6 @@ class RegistryAdminTest {
   private volatile String folderId = "folder-n1";
   private volatile boolean isReachable;
   private volatile Map<String, List<NodeCondition>> sick = Map.of();
-  /** Empty: meta does not answer the question for its level. */
-  private volatile Optional<Integer> level = Optional.of(2);
 
   @BeforeEach
   void start() {
@@ -136,9 +136,7 @@ class RegistryAdminTest {
   }
 
   private GroupReply levelReply() {
-    return level.<GroupReply>map(known -> new GroupReply.Answered(
-            new LeveledStateMachine(new RegistryStateMachine(), known).query(LevelProtocol.query()).orElseThrow()))
-        .orElseGet(() -> new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
+    return new GroupReply.Answered(new LeveledStateMachine(new RegistryStateMachine(), 2).query(LevelProtocol.query()).orElseThrow());
   }
 
   @AfterEach
@@ -154,7 +152,7 @@ class RegistryAdminTest {
     assertThat(group.leader()).contains("n1");
     assertThat(group.term()).isEqualTo(3);
     assertThat(group.voters()).containsExactly("n1", "n2", "n3");
-    assertThat(group.replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
+    assertThat(group.replicas()).containsExactly(LEADER);
     assertThat(done(admin.nodes())).extracting(ClusterAdmin.NodeView::id).containsExactly("n1", "n2", "n3");
   }
 
@@ -181,24 +179,7 @@ class RegistryAdminTest {
   @Test
   void theReplicasOnThisNodeAreKnownWithoutTheRegistry() {
     admin = admin(_ -> new CompletableFuture<>());
-    assertThat(done(admin.localReplicas())).containsEntry("g1", leaderWith(Optional.of(100L), Optional.of(900L)));
-  }
-
-  /** A replica that got the new question would report 900 bytes on disk. */
-  @Test
-  void replicasAreAskedForTheirFilesOnlyOnceTheClusterIsKnownToBeAtLevel2() {
-    level = Optional.empty();
-    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.empty(), Optional.empty()));
-    level = Optional.of(1);
-    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(1000L), Optional.of(0L)));
-    level = Optional.of(2);
-    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
-    level = Optional.empty();
-    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
-  }
-
-  private static ClusterAdmin.ReplicaView leaderWith(Optional<Long> memoryBytes, Optional<Long> diskBytes) {
-    return new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5, memoryBytes, diskBytes, Optional.empty());
+    assertThat(done(admin.localReplicas())).containsEntry("g1", LEADER);
   }
 
   @Test
@@ -299,7 +280,7 @@ class RegistryAdminTest {
   }
 
   @Test
-  void belowLevel3TheNodeItselfRefusesALateRemoval() {
+  void belowTheFloorTheNodeItselfRefusesALateRemoval() {
     RegistryCommand add = new RegistryCommand.AddGroup("g2", nodes("n1"), "request", false);
     meta.apply(add);
     ClusterAdmin dated = admin.asOf(OptionalLong.of(done(new RegistryClient(meta.groups).read(PATIENCE)).orElseThrow().number()));
@@ -308,7 +289,6 @@ class RegistryAdminTest {
     assertThat(done(dated.removeGroup("g2"))).isEqualTo(new AdminReply.Done());
     meta.apply(add);
     assertThat(done(dated.removeGroup("g2"))).asString().contains("Conflict", "group g2 has changed");
-    assertThat(done(admin.deleteGroup("zk_1"))).asString().contains("Conflict", "needs level 3");
   }
 
   @Test

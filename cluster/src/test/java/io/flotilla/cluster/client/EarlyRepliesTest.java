@@ -3,6 +3,7 @@ package io.flotilla.cluster.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.RouterFixture.Received;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Request.AnswerEarly;
@@ -24,7 +25,7 @@ class EarlyRepliesTest {
 
   @BeforeEach
   void useLevel() {
-    router.level.set(Request.IndexedRead.LEVEL);
+    router.level.set(Level.FLOOR);
   }
 
   @AfterEach
@@ -100,7 +101,7 @@ class EarlyRepliesTest {
 
   @Test
   void belowLevelFiveACommandIsPlain() {
-    router.level.set(Request.IndexedRead.LEVEL - 1);
+    router.level.set(Level.FLOOR - 1);
     var _ = write("n1");
     expectOnlyPlainCommand("n1");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.client.RouterFixture.Received;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Request.IndexedRead;
@@ -22,7 +23,7 @@ class LocalQueriesTest {
 
   @BeforeEach
   void write() {
-    router.level.set(IndexedRead.LEVEL);
+    router.level.set(Level.FLOOR);
     CompletableFuture<GroupReply> written = router.command("a");
     router.leads("n1", 1);
     answerAt(7, router.only("n1"));
@@ -92,10 +93,10 @@ class LocalQueriesTest {
 
   @Test
   void afterAnAnswerWithoutAnIndexOnlyALaterQueryGivesTheFloor() {
-    router.level.set(IndexedRead.LEVEL - 1);
+    router.level.set(Level.FLOOR - 1);
     RouterFixture.answer(ask(Kind.QUERY, "n1"));
     Received old = ask(Kind.QUERY, "n1");
-    router.level.set(IndexedRead.LEVEL);
+    router.level.set(Level.FLOOR);
     Received overtaken = ask(Kind.QUERY, "n2");
     RouterFixture.answer(old);
     answerAt(8, overtaken);

@@ -24,8 +24,7 @@ class ReconnectorTest {
       int port = node.system().address().getPort().orElseThrow();
       List<String> contacts = List.of("127.0.0.1:" + port);
       ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
-      client.spawn(ViewFollower.create(NodeActors.remote(client.system(), NODES), contacts, directory,
-          Duration.ofMillis(100), () -> 3));
+      client.spawn(ViewFollower.create(NodeActors.remote(client.system(), NODES), contacts, directory, Duration.ofMillis(100)));
       client.spawn(Reconnector.create(NODES, Contacts.of(contacts), directory));
       awaitVersion(client, directory, 1);
 

@@ -35,7 +35,7 @@ class ViewFollowerTest {
   private final ActorTestKit kit = ActorTestKit.create("follower", ManualTime.config().withFallback(ConfigFactory.load()));
   private final ManualTime time = ManualTime.get(kit.system());
   private final TestProbe<GroupRouter.Command> router = kit.createTestProbe(GroupRouter.Command.class);
-  private final TestProbe<GetView> node = kit.createTestProbe(GetView.class);
+  private final TestProbe<ViewProtocol> node = kit.createTestProbe(ViewProtocol.class);
 
   @AfterEach
   void stop() {
@@ -61,7 +61,7 @@ class ViewFollowerTest {
       public <T> ActorRef<T> service(String address, String name) {
         return address.equals(HERE) ? node.getRef().unsafeUpcast() : kit.<T>createTestProbe().getRef();
       }
-    }, List.of(contacts), directory, REFRESH, () -> 2), IN_THE_CALLING_THREAD);
+    }, List.of(contacts), directory, REFRESH), IN_THE_CALLING_THREAD);
   }
 
   @Test
@@ -69,7 +69,7 @@ class ViewFollowerTest {
     follow(AWAY, HERE);
     node.receiveMessage();
     time.timePasses(FIRST_PAUSE);
-    GetView second = node.receiveMessage();
+    GetView second = node.expectMessageClass(GetView.class);
     router.expectNoMessage(Duration.ZERO);
 
     second.replyTo().tell(view(1));
@@ -81,12 +81,15 @@ class ViewFollowerTest {
   @Test
   void afterThatOneNodeOrContactIsAskedAtATime() {
     follow(HERE);
-    node.receiveMessage().replyTo().tell(view(1)); // the view contains the unreachable node, which is asked first
+    node.expectMessageClass(GetView.class).replyTo().tell(view(1)); // the view contains the unreachable node, which is asked first
     router.receiveMessage();
     time.timePasses(REFRESH);
     node.expectNoMessage(Duration.ZERO);
     time.timePasses(REFRESH);
-    node.receiveMessage().replyTo().tell(view(2));
+    RecentViews views = new RecentViews();
+    List.of(view(1), view(2)).forEach(views::add);
+    ViewProtocol.GetViewChange question = node.expectMessageClass(ViewProtocol.GetViewChange.class);
+    question.replyTo().tell(views.after(question.known()));
     assertThat(router.receiveMessage()).isEqualTo(new GroupRouter.UseView(view(2)));
   }
 

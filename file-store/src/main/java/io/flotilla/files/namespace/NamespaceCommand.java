@@ -6,7 +6,6 @@ import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.raft.machine.meter.MeterCommand;
-import io.flotilla.raft.machine.meter.Meters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,7 @@ public sealed interface NamespaceCommand {
    */
   record Expire() implements Reclaiming {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record ChangeMeters(MeterCommand command) implements Reclaiming {}
 
   record CreateBucket(String bucket, int maxBuckets) implements NamespaceCommand {
@@ -191,10 +190,8 @@ public sealed interface NamespaceCommand {
    * Applies the command only if the difference that it makes fits into this quota. A node sends it for a command that would not
    * fit if it replaced and repeated nothing. See {@link Room}.
    */
-  @Since(WithinQuota.LEVEL)
-  record WithinQuota(QuotaUse quota, NamespaceCommand command) implements NamespaceCommand {
-    public static final int LEVEL = 7;
-  }
+  @Since(7)
+  record WithinQuota(QuotaUse quota, NamespaceCommand command) implements NamespaceCommand {}
 
   /** Beyond {@code maxOutcomes}, the oldest outcomes end early. */
   @Since(3)

@@ -4,7 +4,6 @@ import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.VersionId;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +32,7 @@ public sealed interface NamespaceQuery {
 
   record GetSnapshot(long id) implements NamespaceQuery {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record GetMeters() implements NamespaceQuery {}
 
   record ListBuckets() implements NamespaceQuery {}

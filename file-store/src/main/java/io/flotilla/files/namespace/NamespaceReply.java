@@ -6,7 +6,6 @@ import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.rules.VersionId;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.raft.machine.meter.Readings;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +66,7 @@ public sealed interface NamespaceReply {
     }
   }
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record Metered(Readings readings) implements NamespaceReply {}
 
   record Bucket(String name, long createdMillis) implements NamespaceReply {}
@@ -136,10 +135,6 @@ public sealed interface NamespaceReply {
   record FoundVersion(Found found, Optional<VersionId> id, Traits traits, Optional<Lifecycle.Expiry> expiry,
       PartRange parts)
       implements Lookup {
-    public static FoundVersion plain(Found found) {
-      return new FoundVersion(found, Optional.empty(), Traits.NONE, Optional.empty(), new PartRange(0, 0, List.of()));
-    }
-
     public ObjectInfo info() {
       return found.object().info();
     }

@@ -6,7 +6,6 @@ import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.SnapshotParts;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.raft.machine.meter.Readings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +78,7 @@ final class TableSnapshot {
   @Since(3)
   record IndexShift(long shift) implements Item {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record MetersItem(Readings readings) implements Item {}
 
   /** Stands for all rows of the {@link RowStore}, which are in the snapshot's files. */

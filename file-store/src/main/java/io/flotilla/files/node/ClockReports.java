@@ -22,7 +22,7 @@ public final class ClockReports {
 
   public void maybeReport() {
     boolean isDue = reportedNanos.isEmpty() || node.threads().hasPassed(INTERVAL, reportedNanos.getAsLong());
-    if (isDue && node.namespace().mayBeAtLevel3()) {
+    if (isDue) {
       Set<String> announced = node.namespace().ask(new NamespaceQuery.GetNodes(), NamespaceReply.Nodes.class).nodes().keySet();
       List<String> removed = announced.stream().filter(node.presence()::isRemoved).toList();
       node.namespace().execute(new NamespaceCommand.ReportClock(node.self(), node.platform().wallClock().millis(), removed),

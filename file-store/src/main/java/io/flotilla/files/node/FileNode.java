@@ -42,7 +42,7 @@ public record FileNode(FileSettings settings, Chains chains, NamespaceClient nam
     LocalChunks local = new LocalChunks(disk, settings.reserveBytes(), disk::isStalled);
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
     NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings,
-        node::folderLevel, new BucketGrowth(node.quotas()));
+        new BucketGrowth(node.quotas()));
     int maxReads = Math.clamp(platform.network().maxConnections() / 8, 1, MAX_REMOTE_READS);
     return new FileNode(settings, chains, namespace, new Presence(chains, namespace, new RegistryClient(groups), settings, ids.get()),
         new Avoided(platform.threads()), new ChunkClient(platform, settings.memberTimeout()),

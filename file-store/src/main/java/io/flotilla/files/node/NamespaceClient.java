@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 
 /** Blocking calls of the namespace. Each is linearizable, and throws a {@link StoreException} unless it succeeds. Thread-safe. */
 public final class NamespaceClient {
@@ -29,50 +28,23 @@ public final class NamespaceClient {
   public static final String GROUP = GroupKinds.firstGroupOf(KIND);
 
   private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
-  private static final int LEVEL_3 = 3;
-  private static final int LEVEL_4 = 4;
 
   private final MachineClient machine;
   private final Duration replyLimit;
   private final FilePlatform platform;
   private final FileSettings settings;
-  private final IntSupplier folderLevel;
   private final BucketGrowth growth;
 
-  NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings, IntSupplier folderLevel, BucketGrowth growth) {
+  NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings, BucketGrowth growth) {
     this.machine = machine;
     this.replyLimit = settings.requestTimeout().multipliedBy(2);
     this.platform = platform;
     this.settings = settings;
-    this.folderLevel = folderLevel;
     this.growth = growth;
   }
 
   public BucketGrowth growth() {
     return growth;
-  }
-
-  /** An upgrade raises the group later than the node's folder. */
-  public boolean mayBeAtLevel3() {
-    return folderLevel.getAsInt() >= LEVEL_3;
-  }
-
-  public boolean mayBeAtLevel4() {
-    return folderLevel.getAsInt() >= LEVEL_4;
-  }
-
-  /** Sends the bare command while the namespace is below level 3. */
-  public <R extends NamespaceReply> R executeAttempt(NamespaceCommand.Attempted attempted, Class<R> replyType) {
-    if (mayBeAtLevel3()) {
-      try {
-        return execute(attempted, replyType);
-      } catch (StoreException failure) {
-        if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
-          throw failure;
-        }
-      }
-    }
-    return execute(attempted.command(), replyType);
   }
 
   /** Repeats the command while a snapshot keeps its bucket from changing. */
@@ -107,22 +79,10 @@ public final class NamespaceClient {
     }
   }
 
-  /** Below level 7, the namespace cannot tell what a command replaces. Then only deletions pass a quota that is in the way. */
+  /** Only the namespace can tell whether a command that a quota would stop replaces as much as it adds. */
   private NamespaceReply executeWithinQuota(NamespaceCommand command) {
     Optional<QuotaUse> quota = growth.obstacleTo(bareOf(command));
-    if (quota.isPresent() && folderLevel.getAsInt() >= NamespaceCommand.WithinQuota.LEVEL) {
-      try {
-        return executeOnce(new NamespaceCommand.WithinQuota(quota.get(), command));
-      } catch (StoreException failure) {
-        if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
-          throw failure;
-        }
-      }
-    }
-    if (quota.isPresent() && !(bareOf(command) instanceof NamespaceCommand.Reclaiming)) {
-      throw new StoreException(Refusal.QUOTA_EXCEEDED, quota.get().refusal());
-    }
-    return executeOnce(command);
+    return executeOnce(quota.isPresent() ? new NamespaceCommand.WithinQuota(quota.get(), command) : command);
   }
 
   private NamespaceReply executeOnce(NamespaceCommand command) {
@@ -148,18 +108,6 @@ public final class NamespaceClient {
     CompletionStage<Result> result = query instanceof NamespaceQuery.ReadBackup
         ? machine.queryLeader(bytes, settings.requestTimeout()) : machine.queryNow(bytes, settings.requestTimeout());
     return replyType.cast(await(result, Refusal.UNAVAILABLE));
-  }
-
-  /** Empty if the replica is an older program. */
-  public <R extends NamespaceReply> Optional<R> askIfKnown(NamespaceQuery query, Class<R> replyType) {
-    try {
-      return Optional.of(ask(query, replyType));
-    } catch (StoreException failure) {
-      if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
-        throw failure;
-      }
-      return Optional.empty();
-    }
   }
 
   private NamespaceReply await(CompletionStage<Result> stage, Refusal ifUnknown) {

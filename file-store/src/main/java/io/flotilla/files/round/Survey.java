@@ -41,9 +41,8 @@ final class Survey {
   void run() throws IOException {
     Roster roster = node.presence().roster();
     Set<Long> suspects = new TreeSet<>(node.local().suspects());
-    Optional<NamespaceReply.ChangedChunks> news =
-        node.namespace().askIfKnown(new NamespaceQuery.ListChangedChunks(lastIndex), NamespaceReply.ChangedChunks.class);
-    Optional<List<NamespaceReply.ChangedChunk>> changes = news.flatMap(NamespaceReply.ChangedChunks::changes);
+    var news = node.namespace().ask(new NamespaceQuery.ListChangedChunks(lastIndex), NamespaceReply.ChangedChunks.class);
+    Optional<List<NamespaceReply.ChangedChunk>> changes = news.changes();
     if (changes.isEmpty() || --roundsUntilAll <= 0 || !lastRoster.equals(Optional.of(roster))) {
       lookAtAll(roster);
     } else {
@@ -53,7 +52,7 @@ final class Survey {
     }
     suspects.removeAll(tasks.keySet());
     node.local().suspects().removeAll(suspects);
-    lastIndex = news.map(NamespaceReply.ChangedChunks::index).orElse(0L);
+    lastIndex = news.index();
     lastRoster = Optional.of(roster);
   }
 

@@ -40,7 +40,6 @@ public final class PartRoutes {
   private static final long MAX_BODY_BYTES = 4L << 20;
   private static final int MAX_LACKS = 1_024;
 
-
   private record PartJson(String name, boolean hasData) {}
 
   private record PartsJson(String cluster, List<PartJson> parts) {}
@@ -119,7 +118,7 @@ public final class PartRoutes {
 
   private CompletionStage<Response> list(Call call) {
     call.query();
-    return BackupAnswers.ofPart(notes.requireLevel().thenCompose(_ -> parts.survey()).thenApply(found -> {
+    return BackupAnswers.ofPart(parts.survey().thenApply(found -> {
       String cluster = identity.get().clusterId().orElseThrow(() -> PartRefusal.temporary("the cluster has no id yet"))
           .toString();
       return Answers.json(new PartsJson(cluster,
@@ -137,7 +136,7 @@ public final class PartRoutes {
       BackupPart.Load load =
           new BackupPart.Load(backup, after, recordsOf(name, body), isLast, ShardAdmin.unusedRevision(Instant.now()));
       return BackupAnswers.ofPart(completedFuture(name).thenApply(parts::named)
-          .thenCompose(part -> notes.requireLevel().thenCompose(_ -> part.load(load)))
+          .thenCompose(part -> part.load(load))
           .thenApply(loaded -> Answers.json(new LoadedJson(loaded.records(), loaded.isDone(), loaded.missing()))));
     });
   }

@@ -1,8 +1,6 @@
 package io.flotilla.http.cluster;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.flotilla.cluster.admin.StopPermit;
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.http.Answers;
 import io.flotilla.http.AsOfHeader;
 import io.flotilla.http.Call;
@@ -13,23 +11,19 @@ import io.flotilla.http.Route;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** {@code /v1/nodes/{node}/prepare-stop}: permits the stop of the node that gets the request. */
 public final class StopRoutes {
-  private record Verdict(String id, boolean okToStop, List<String> reasons,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String detail) {}
+  private record Verdict(String id, boolean okToStop, List<String> reasons) {}
 
   private final String nodeId;
   private final Supplier<CompletionStage<Optional<List<String>>>> permit;
-  private final IntSupplier folderLevel;
 
   /** {@code permit} is {@link StopPermit#request}. */
-  public StopRoutes(String nodeId, Supplier<CompletionStage<Optional<List<String>>>> permit, IntSupplier folderLevel) {
+  public StopRoutes(String nodeId, Supplier<CompletionStage<Optional<List<String>>>> permit) {
     this.nodeId = nodeId;
     this.permit = permit;
-    this.folderLevel = folderLevel;
   }
 
   public List<Route> routes() {
@@ -43,14 +37,7 @@ public final class StopRoutes {
     if (!call.nodeId().equals(nodeId)) {
       throw Problem.unavailable("node '%s': must get this request itself, but this is %s".formatted(call.nodeId(), nodeId), 1).refused();
     }
-    return permit.get().thenApply(obstacles -> obstacles.map(reasons -> Answers.json(verdictOf(reasons)))
+    return permit.get().thenApply(obstacles -> obstacles.map(reasons -> Answers.json(new Verdict(nodeId, reasons.isEmpty(), reasons)))
         .orElseGet(() -> Answers.problem(Problem.unavailable(nodeId + " is not a member, or has not received the list of nodes yet", 1))));
-  }
-
-  private Verdict verdictOf(List<String> reasons) {
-    boolean isUnannounced = reasons.isEmpty() && folderLevel.getAsInt() < HealthProtocol.LEVEL;
-    String warning = "%s may stop, but below level %d the other nodes cannot learn that. Restart one node at a time."
-        .formatted(nodeId, HealthProtocol.LEVEL);
-    return new Verdict(nodeId, reasons.isEmpty(), reasons, isUnannounced ? warning : "");
   }
 }

@@ -5,8 +5,6 @@ import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.namespace.NamespaceReply;
 import io.flotilla.files.namespace.ObjectName;
-import io.flotilla.files.namespace.Refusal;
-import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -74,13 +72,8 @@ public final class VersionRoutes {
     Condition condition = ObjectNames.replacementCondition(query);
     return calls.change(store -> {
       NamespaceReply.FoundVersion old = WantedVersions.find(store, name, Optional.of(id));
-      try {
-        NamespaceReply.Stored stored = store.versions().restore(name, old, condition);
-        return new RestoredJson(stored.id().toString(), stored.info().etag());
-      } catch (StoreException refused) {
-        // A retry of the restore would not help.
-        throw refused.refusal() == Refusal.NEEDS_UPGRADE ? Problem.of(Problem.Kind.CONFLICT, refused.getMessage()).refused() : refused;
-      }
+      NamespaceReply.Stored stored = store.versions().restore(name, old, condition);
+      return new RestoredJson(stored.id().toString(), stored.info().etag());
     });
   }
 }

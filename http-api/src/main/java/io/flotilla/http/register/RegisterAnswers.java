@@ -9,7 +9,6 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.http.Response;
-import io.flotilla.traffic.Refusal;
 import java.util.Map;
 
 /** Maps the replies of registers to status codes and JSON. */
@@ -42,7 +41,6 @@ final class RegisterAnswers {
   private static Problem notApplied(RegisterReply.Reason reason) {
     Problem problem = Problem.unavailable(reason.message(), RETRY_AFTER_SECONDS);
     return switch (reason) {
-      case LEVEL_TOO_LOW -> problem.dueTo(Refusal.Kind.UNSUPPORTED, "");
       case OVERLOADED, TOO_MANY_NAMES, TOO_MANY_TOMBSTONES -> problem.dueToLimit("");
       case DISKS_FULL -> problem.dueToLimit("flotilla.persistence.disk-reserve");
       case NO_QUORUM, CONTENDED -> problem;

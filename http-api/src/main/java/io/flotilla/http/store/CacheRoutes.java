@@ -72,8 +72,6 @@ public final class CacheRoutes {
       case WANTED -> notHeld("a write, a move or a restore waits for keys of the prefix");
       case TOO_MANY -> notHeld("a group of the prefix has reached its limit of %s holds".formatted(CacheHold.MAX_PER_GROUP));
       case UNAVAILABLE -> Answers.problem(Problem.unavailable("a group of the prefix does not reply in time", 1));
-      case NEEDS_UPGRADE -> Answers.problem(Problem.of(Problem.Kind.CONFLICT,
-          "a near-cache needs level 2, but a group of the prefix is at level 1; run: flotilla upgrade finish"));
     };
   }
 

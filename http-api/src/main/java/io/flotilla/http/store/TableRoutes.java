@@ -44,7 +44,6 @@ public final class TableRoutes {
   /** Less than the time after which an idle connection is closed. */
   private static final long MAX_WAIT_SECONDS = 50;
   private static final long MAX_DEFINITION_BYTES = 64 * 1024;
-  /** These are headers, because nodes of level 2 would refuse a request with an unknown parameter. */
   private static final String INCARNATION = "Flotilla-Incarnation";
   private static final String REVISION = "Flotilla-Revision";
 

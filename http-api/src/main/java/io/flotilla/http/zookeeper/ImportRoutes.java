@@ -103,10 +103,6 @@ public final class ImportRoutes {
     long attempt = attemptOf(call);
     return bodies.readObject(call, List.of("target", "nonce"), body -> {
       var begin = new TreeCommand.BeginSubtreeImport(attempt, body.number("nonce"), body.string("target"), rules.enforcesQuotas());
-      if (folderLevel.getAsInt() < TreeCommand.BeginSubtreeImport.LEVEL) {
-        return CompletableFuture.completedFuture(conflict("the import of a subtree needs level %d; run: flotilla upgrade finish"
-            .formatted(TreeCommand.BeginSubtreeImport.LEVEL)));
-      }
       return answer(call, () -> imports.beginSubtree(begin));
     });
   }

@@ -6,10 +6,8 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.BackupQuery;
 import io.flotilla.kv.BackupState;
 import io.flotilla.kv.KvCommand;
@@ -43,20 +41,8 @@ final class BackupClient {
     this.time = time;
   }
 
-  /** Reads the level first, because nodes of level 1 do not know the other queries. */
   CompletionStage<Answer<Found>> survey() {
-    return Answer.after(awaitLevel(time.nanos() + LIMIT.toNanos()), _ -> Answer.after(registry(), this::survey));
-  }
-
-  /** A new cluster raises its level by itself, but only a moment after it is ready. */
-  private CompletionStage<Answer<Integer>> awaitLevel(long untilNanos) {
-    return Answer.after(ofMeta(new LevelClient(groups).read(Registry.META)), level -> {
-      if (level >= BackupState.LEVEL) {
-        return new Answer.Done<>(level).now();
-      }
-      return time.nanos() < untilNanos ? time.after(ClientTime.RETRY_PAUSE).thenCompose(_ -> awaitLevel(untilNanos))
-          : new Answer.Conflict<Integer>("the cluster is at level %d; run: flotilla upgrade finish".formatted(level)).now();
-    });
+    return Answer.after(registry(), this::survey);
   }
 
   private CompletionStage<Answer<Found>> survey(Registry registry) {
@@ -121,7 +107,7 @@ final class BackupClient {
 
   private static Answer<BackupState> stateIn(String group, GroupReply reply) {
     return switch (reply) {
-      case GroupReply.Answered(var result) -> decode(group, result);
+      case GroupReply.Answered(var result) -> new Answer.Done<>(BackupState.CODEC.decodeTrusted(result));
       case GroupReply.NotApplied(var reason) when reason == GroupReply.Reason.STATE_FULL ->
           new Answer.Conflict<>("the group %s is full; restart its nodes with a larger heap".formatted(group));
       case GroupReply.NotApplied(var reason) when reason == GroupReply.Reason.DISKS_FULL ->
@@ -130,15 +116,6 @@ final class BackupClient {
           "the group %s accepts commands of at most %d bytes; raise flotilla.raft.max-command-size".formatted(group, maxBytes));
       case GroupReply.NotApplied _, GroupReply.OutcomeUnknown _, GroupReply.Failed _ -> silent(group);
     };
-  }
-
-  /** A group refuses the command as malformed until its leader has applied the entry that raises its level. */
-  private static Answer<BackupState> decode(String group, byte[] result) {
-    try {
-      return new Answer.Done<>(BackupState.CODEC.decode(result));
-    } catch (MalformedException _) {
-      return silent(group);
-    }
   }
 
   CompletionStage<Answer<BackupQuery.Page>> read(String group, BackupQuery.ReadCut query) {

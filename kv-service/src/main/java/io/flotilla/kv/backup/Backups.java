@@ -63,9 +63,8 @@ public final class Backups {
       return Optional.of(
           new Answer.Conflict<>("another backup is in progress; if its reader has died, it ends within a minute"));
     }
-    return states.first(state -> state.level() < BackupState.LEVEL).map("the group %s is still being upgraded"::formatted)
-        .or(() -> states.first(state -> state.contents().hasOverdueVote())
-            .map("a transaction in the group %s is undecided; see: flotilla transactions"::formatted))
+    return states.first(state -> state.contents().hasOverdueVote())
+        .map("a transaction in the group %s is undecided; see: flotilla transactions"::formatted)
         .map(Answer.Unavailable::new);
   }
 

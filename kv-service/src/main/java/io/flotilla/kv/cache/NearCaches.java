@@ -7,7 +7,6 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.sharding.KeyRange;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
@@ -38,9 +37,7 @@ public final class NearCaches {
     UNAVAILABLE,
     /** A write, a move or a restore waits for keys of the prefix. */
     WANTED,
-    TOO_MANY,
-    /** A group is at level 1. */
-    NEEDS_UPGRADE
+    TOO_MANY
   }
 
   /** The reply of a get, and whether a cache may keep it. */
@@ -75,15 +72,11 @@ public final class NearCaches {
     if (!(reply instanceof GroupReply.Answered(var result))) {
       return Share.none(Outcome.UNAVAILABLE);
     }
-    try {
-      return switch (CacheHold.Reply.CODEC.decode(result)) {
-        case CacheHold.Taken(var served) -> new Share(Outcome.HELD, served);
-        case CacheHold.Wanted _ -> Share.none(Outcome.WANTED);
-        case CacheHold.TooMany _ -> Share.none(Outcome.TOO_MANY);
-      };
-    } catch (MalformedException _) {
-      return Share.none(Outcome.NEEDS_UPGRADE); // At level 1, the group replies that it does not know the command.
-    }
+    return switch (CacheHold.Reply.CODEC.decodeTrusted(result)) {
+      case CacheHold.Taken(var served) -> new Share(Outcome.HELD, served);
+      case CacheHold.Wanted _ -> Share.none(Outcome.WANTED);
+      case CacheHold.TooMany _ -> Share.none(Outcome.TOO_MANY);
+    };
   }
 
   /** The groups say which keys they hold. The shard map could be outdated, and then a key would have no hold. */

@@ -26,8 +26,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  * the groups, where each handover costs several log entries. It only saves work: after any failure, the batch goes on here. Thread-safe.
  */
 final class HotKeyForwarder implements Forwarder {
-  /** Older programs do not know the messages. */
-  private static final int LEVEL = 3;
   /** Forwarded batches meet no conflicts. So after this time, the next batch tries here again. */
   private static final Duration HOT_TIME = Duration.ofSeconds(5);
   private static final int MAX_HOT_KEYS = 1024;
@@ -61,7 +59,7 @@ final class HotKeyForwarder implements Forwarder {
 
   @Override
   public Optional<CompletionStage<Optional<KvResult>>> maybeForward(Attempts.Encoded encoded) {
-    if (!(encoded.request() instanceof KvRequest.Batch batch) || !isHot(batch) || !isSmall(batch, encoded) || node.folderLevel() < LEVEL) {
+    if (!(encoded.request() instanceof KvRequest.Batch batch) || !isHot(batch) || !isSmall(batch, encoded)) {
       return Optional.empty();
     }
     return coordinatorOf(batch).map(member -> forward(member, encoded.command().orElseThrow()));

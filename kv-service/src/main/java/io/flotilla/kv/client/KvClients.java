@@ -11,11 +11,12 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.Contacts;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
-import io.flotilla.cluster.client.KnownLevel;
 import io.flotilla.cluster.client.Reconnector;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.register.ProposerClient;
+import io.flotilla.cluster.upgrade.LevelGuard;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.ApplicationThreads;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -107,8 +108,7 @@ public final class KvClients {
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
       ActorRef<GroupRouter.Command> router = context.getSelf();
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
-      context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH,
-          new KnownLevel(GroupClient.of(router))), "view-follower");
+      context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH), "view-follower");
       context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
       context.spawn(LinkWatch.create(() -> directory.latest().addresses().values()), LinkWatch.NAME);
       // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.
@@ -116,11 +116,12 @@ public final class KvClients {
     }), CLIENT_SYSTEM, systemConfig);
     ActorSystem<GroupRouter.Command> system = groups.system();
     ClientTime time = new ClientTime(system, RaftClock.system());
-    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()),
-        () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()),
+    GroupClient guarded = new LevelGuard(groups, directory, time, Level.FLOOR);
+    KvClient store = new ConnectedClient(system, inNode(guarded, directory, settings, time, new SecureRandom()),
+        () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), guarded, settings.requestTimeout()),
         groups.callbacks());
     ApplicationThreads threads = new ApplicationThreads(groups.callbacks(), Thread::startVirtualThread);
-    return threads.newClient(store, groups, directory, time, new SecureRandom(),
+    return threads.newClient(store, guarded, directory, time, new SecureRandom(),
         (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
   }
 

@@ -1,6 +1,5 @@
 package io.flotilla.kv.client;
 
-import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -21,7 +20,6 @@ final class RoutedCall {
 
   private static final KvReply UNKNOWN = new KvReply.OutcomeUnknown();
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final Duration LEVEL_PAUSE = Duration.ofMillis(200);
 
   private final CallContext context;
   private final Route route;
@@ -66,7 +64,6 @@ final class RoutedCall {
         repeat(attempts::next);
       }
       case KvReply.Unavailable _ when attempts.hasOtherCopies() -> promise.complete(UNKNOWN);
-      case KvReply reply when reply.equals(GroupReplies.NEEDS_UPGRADE) -> awaitLevel();
       case KvAnswer answer -> promise.complete(answer);
       case KvResult.Elsewhere _ when route.isTooLong() -> promise.complete(UNKNOWN);
       case KvResult.Elsewhere(var other) ->
@@ -79,7 +76,7 @@ final class RoutedCall {
       case KvResult.Busy _ -> awaitKeys();
       case KvResult.TryLater _ -> {
         context.directory().refresh();
-        repeatAfter(PAUSE);
+        repeat(() -> context.time().after(PAUSE).thenCompose(_ -> attempts.next()));
       }
     }
   }
@@ -89,22 +86,6 @@ final class RoutedCall {
       forwarder.onConflict(batch);
     }
     repeat(() -> keyWait.awaitInGroups(attempts.groups()).thenCompose(_ -> attempts.next()));
-  }
-
-  /**
-   * A new cluster reaches its level a moment after it is ready, and a delayed copy of the write may then be applied.
-   * So only a refusal that the session has stored is final.
-   */
-  private void awaitLevel() {
-    if (hasLasted(context.limit().dividedBy(2))) {
-      endWith(attempts.refuse(GroupReplies.NEEDS_UPGRADE));
-    } else {
-      repeatAfter(LEVEL_PAUSE);
-    }
-  }
-
-  private void repeatAfter(Duration pause) {
-    repeat(() -> context.time().after(pause).thenCompose(_ -> attempts.next()));
   }
 
   private void repeat(Supplier<CompletionStage<KvResult>> next) {

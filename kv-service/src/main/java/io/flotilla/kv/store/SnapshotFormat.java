@@ -11,7 +11,6 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.CopyOnWriteTree.View;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.raft.machine.meter.Readings;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -67,7 +66,7 @@ final class SnapshotFormat {
   @Since(2)
   record CacheHoldPart(CacheHolds.Saved hold) implements NamedPart {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record MetersPart(Readings readings) implements NamedPart {}
 
   /** What a snapshot has in the place of the records. */

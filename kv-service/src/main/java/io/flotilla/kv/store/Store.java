@@ -5,7 +5,6 @@ import io.flotilla.codec.Level;
 import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Claim;
-import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
@@ -156,10 +155,7 @@ final class Store {
     return switch (read) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Scan scan -> ScanPage.refusalOf(scan).orElseGet(() -> records.scan(scan, ranges));
-      // Otherwise the scan would work or fail depending on the version of the leader's node.
-      case KvRequest.ReverseScan _ when level.getAsInt() == Level.FIRST -> GroupReplies.NEEDS_UPGRADE;
       case KvRequest.ReverseScan reverse -> new ReversePage(this, reverse).read();
-      case KvRequest.ReadRows _ when level.getAsInt() == Level.FIRST -> GroupReplies.NEEDS_UPGRADE;
       case KvRequest.ReadRows rows ->
           ScanPage.refusalOf(rows.scan()).map(KvAnswer.class::cast).orElseGet(() -> new RowReader(this, rows).read());
       case KvRequest.ListKeys list -> ScanPage.refusalOf(list.scan()).orElseGet(() -> new KeyListing(this, list).read());

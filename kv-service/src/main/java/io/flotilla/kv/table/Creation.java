@@ -3,12 +3,9 @@ package io.flotilla.kv.table;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
-import io.flotilla.kv.RowsRead;
 import io.flotilla.kv.row.Family;
-import io.flotilla.kv.row.RowFilter;
 import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.row.TableLimits;
-import io.flotilla.kv.row.TableRules;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,18 +21,9 @@ record Creation(String name, Map<String, UnaryOperator<Family>> changes, Optiona
   private static final Family NEW_FAMILY = Family.keeping(1);
 
   CompletionStage<Catalog.Defined> start() {
-    // The definition is an ordinary key, which a group at level 1 would accept. But it refuses a read of rows.
-    KvRequest probe = new KvRequest.ReadRows(firstKey(), RowFilter.NEWEST, new TableRules(changed(Map.of()), 0), true);
-    return client.ask(probe).thenApply(answer -> TableException.expect(RowsRead.class, answer)).thenCompose(_ -> define());
-  }
-
-  private KvRequest.Scan firstKey() {
-    return new KvRequest.Scan(Definitions.keyOf(name).utf8(), Optional.empty(), Optional.empty(), 1, Optional.empty(),
+    var firstKey = new KvRequest.Scan(Definitions.keyOf(name).utf8(), Optional.empty(), Optional.empty(), 1, Optional.empty(),
         KvRequest.Consistency.LINEARIZABLE);
-  }
-
-  private CompletionStage<Catalog.Defined> define() {
-    return client.execute(firstKey()).thenCompose(reply -> {
+    return client.execute(firstKey).thenCompose(reply -> {
       if (TableException.expect(KvReply.Scanned.class, reply).items().isEmpty()) {
         return write(Optional.empty(), new StoredTable.ActiveTable(changed(Map.of()), time.clock().millis()));
       }
@@ -72,7 +60,7 @@ record Creation(String name, Map<String, UnaryOperator<Family>> changes, Optiona
     }
     return definitions.replace(name, former, next).thenCompose(written -> {
       if (written.isEmpty()) {
-        return define();
+        return start();
       }
       Catalog.Defined defined = new Catalog.Defined(written.get(), former.isEmpty());
       return defined.isNew() ? CompletableFuture.completedFuture(defined)

@@ -56,11 +56,9 @@ record Drop(String name, long incarnation, KvClient client, Definitions definiti
         })));
   }
 
-  /** A group below level 3 knows only the plain deletion. */
   private CompletionStage<RangeDeleted> deletePage(KvReply.AtRevision first) {
     KvRequest.DeleteRange page = new KvRequest.DeleteRange(first.range(), KvLimits.MAX_DELETED_KEYS);
     return client.ask(new KvRequest.DeleteRangeUpTo(page, first.revision()))
-        .thenCompose(answer -> answer instanceof KvReply.Invalid ? client.ask(page) : CompletableFuture.completedFuture(answer))
         .thenApply(answer -> TableException.expect(RangeDeleted.class, answer));
   }
 

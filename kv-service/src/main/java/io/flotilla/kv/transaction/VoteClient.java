@@ -72,24 +72,12 @@ final class VoteClient {
     Part part = prepare.part();
     GroupRequest.Kind kind = prepare.batch().onlyReads() ? GroupRequest.Kind.RECLAIMING_COMMAND : GroupRequest.Kind.COMMAND;
     Function<byte[], GroupRequest> requestOf = payload -> new GroupRequest(part.group(), kind, payload, limit, false);
-    return PartialWrites.send(prepare, checksum, requestOf.andThen(groups::send)).thenCompose(reply -> {
-      if (GroupReplies.needsUpgrade(reply)) {
-        return settleRefused(part);
-      }
+    return PartialWrites.send(prepare, checksum, requestOf.andThen(groups::send)).thenApply(reply -> {
       Optional<Vote> vote = voteOf(part, onReply(part.group(), reply));
       boolean mayBeApplied = reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown;
-      return CompletableFuture.completedFuture(vote.isPresent() || mayBeApplied ? vote
-          : Optional.of(new Vote.No(GroupReplies.resultOf(requestOf.apply(KvCommand.CODEC.encode(prepare)), reply))));
+      return vote.isPresent() || mayBeApplied ? vote
+          : Optional.of(new Vote.No(GroupReplies.resultOf(requestOf.apply(KvCommand.CODEC.encode(prepare)), reply)));
     });
-  }
-
-  /**
-   * A refusal because of the level is in no log, and a later leader may have voted yes for another copy. So only a
-   * stored vote counts. Otherwise this coordinator could abort a transaction that a resolver commits.
-   */
-  private CompletionStage<Optional<Vote>> settleRefused(Part part) {
-    return recover(List.of(part)).thenApply(votes ->
-        votes.getFirst().map(vote -> vote instanceof Vote.No ? new Vote.No(GroupReplies.NEEDS_UPGRADE) : vote));
   }
 
   CompletionStage<List<Optional<Vote>>> recover(List<Part> parts) {

@@ -12,6 +12,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -46,6 +47,7 @@ import io.flotilla.raft.actor.ReplicaChecks;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.raft.actor.Watchdog;
+import io.flotilla.raft.machine.LeveledStateMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -113,7 +115,7 @@ class KvClientTest {
       RocksPersistence persistence = RocksPersistence.get(context.getSystem());
       RaftGroupSettings settings = RaftGroupSettings.from(config);
       ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), settings,
-          () -> new KvStateMachine("g1", 0), false, _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
+          () -> new LeveledStateMachine(new KvStateMachine("g1", 0), Level.HIGHEST), false, _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
           new FileSnapshotSpool(folder.resolve("spool")), Optional.empty(), () -> true, new NodeBudget(settings), Optional.empty(),
           new Watchdog("n1", settings, RaftClock.system()),
           new ReplicaChecks(), Quarantine.NONE, _ -> { }, RaftClock.system(),

@@ -2,9 +2,6 @@ package io.flotilla.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.ClusterView;
-import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.KvCommand;
@@ -14,11 +11,9 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
-import io.flotilla.kv.cache.NearCaches;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -92,15 +87,5 @@ class CacheHoldsTest {
     IntStream.range(0, CacheHold.MAX_PER_GROUP).forEach(number -> take(group, hold(number, "a/")));
     assertThat(take(group, hold(-1, "a/"))).isEqualTo(new CacheHold.TooMany());
     assertThat(take(group, HOLD)).isInstanceOf(CacheHold.Taken.class);
-  }
-
-  @Test
-  void aGroupAtLevelOneRefusesAHold() {
-    Machine old = new Machine();
-    NearCaches caches = new NearCaches(null,
-        request -> CompletableFuture.completedFuture(new GroupReply.Answered(old.applyRaw(request.payload()))),
-        new ClusterDirectory(ClusterView.EMPTY));
-    assertThat(caches.take(HOLD)).isCompletedWithValue(NearCaches.Outcome.NEEDS_UPGRADE);
-    assertThat(put(old, "a/1")).isInstanceOf(KvReply.Written.class);
   }
 }

@@ -39,7 +39,7 @@ class WriteFreezeTest {
 
   private static Machine atLevelTwo() {
     Machine group = new Machine(new KvStateMachine("g1", 0, () -> { }, new ViewBudget(VIEW_BYTES)));
-    group.machine.useLevel(BackupState.LEVEL);
+    group.machine.useLevel(2);
     return group;
   }
 
@@ -168,7 +168,7 @@ class WriteFreezeTest {
     hold();
     assertThat(tell(group, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
     Machine spare = new Machine(new KvStateMachine("g2", 0));
-    spare.machine.useLevel(BackupState.LEVEL);
+    spare.machine.useLevel(2);
     assertThat(tell(spare, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
   }
 

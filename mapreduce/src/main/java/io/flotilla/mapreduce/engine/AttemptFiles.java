@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,18 +22,14 @@ import org.slf4j.LoggerFactory;
  * The methods block. Thread-safe.
  */
 final class AttemptFiles {
-  private static final int LEVEL = 7;
   private static final Logger LOG = LoggerFactory.getLogger(AttemptFiles.class);
   private static final Pattern NAME = Pattern.compile("(.+)-([mr])-(\\d{1,9})-(\\d{1,18})");
 
   private final Path folder;
-  private final IntSupplier level;
   private final List<AttemptId> died = new ArrayList<>();
 
-  /** {@code level} is that of the data folder. */
-  AttemptFiles(Path folder, IntSupplier level) throws IOException {
+  AttemptFiles(Path folder) throws IOException {
     this.folder = folder;
-    this.level = level;
     if (Files.isDirectory(folder)) {
       try (Stream<Path> files = Files.list(folder)) {
         files.sorted().forEach(file -> parse(file.getFileName().toString()).ifPresent(died::add));
@@ -48,10 +43,8 @@ final class AttemptFiles {
   }
 
   void add(AttemptId attempt) throws IOException {
-    if (level.getAsInt() >= LEVEL) {
-      Files.createDirectories(folder);
-      Files.write(fileOf(attempt), new byte[0]);
-    }
+    Files.createDirectories(folder);
+    Files.write(fileOf(attempt), new byte[0]);
   }
 
   void remove(AttemptId attempt) {

@@ -33,7 +33,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,17 +63,15 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
    *
    * @param folder for the jars and the logs of jobs
    * @param taskMemoryBytes the limit for each task, read whenever a child starts
-   * @param level of the data folder
    * @throws IOException if a folder cannot be written, or the shuffle's host is not an address of this machine
    */
-  public NodeTaskRunner(KvClient store, TaskEnvironment environment, Path folder, LongSupplier taskMemoryBytes, IntSupplier level)
-      throws IOException {
+  public NodeTaskRunner(KvClient store, TaskEnvironment environment, Path folder, LongSupplier taskMemoryBytes) throws IOException {
     environment.folder().clear();
     Folders.remove(folder.resolve(ChildPool.RUNNING));
     MapReduceSettings settings = environment.settings();
     this.environment = environment;
     this.host = new ChildPool.Host(environment, folder, store, this::executeUnlessClosed, this::evictIdleChild, taskMemoryBytes, memory);
-    this.attemptFiles = new AttemptFiles(folder.resolve("attempts"), level);
+    this.attemptFiles = new AttemptFiles(folder.resolve("attempts"));
     this.server = SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(),
         settings.tls().map(TlsFiles::new));
     Background.repeat("The check of jobs' JVMs", clock, LOOK_INTERVAL, () -> look(System.nanoTime()));

@@ -2,7 +2,6 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.codec.Level;
 import io.flotilla.kv.KeySizes;
-import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
@@ -80,7 +79,7 @@ public final class FileJobPlanner implements JobPlanner {
       ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots), leftovers);
       List<InputSplit> all = concat(splits, inObjects.byNodes());
       PlanLimits.checkTasks(all.size(), reducers);
-      return new JobPlan(level.getAsInt() >= InputRange.IgnoredFiles.LEVEL ? leftovers.countedIn(all) : all, reducers,
+      return new JobPlan(leftovers.countedIn(all), reducers,
           traits.totalOrder() ? Boundaries.of(probe, spec, concat(splits, inObjects.asFiles()), reducers) : List.of());
     } catch (ObjectException e) {
       throw JobRefusedException.invalid(e.getMessage());
@@ -123,9 +122,10 @@ public final class FileJobPlanner implements JobPlanner {
 
   private void checkOptions(JobSpec spec) throws JobRefusedException {
     JobOptions options = spec.options();
-    // An older node takes options for parameters, and checks no permission for them.
+    // Before 1.4.0, a node took options for parameters, and stored such a job without checking a permission for them.
     boolean isUnchecked = options.isStreaming() ? !spec.job().equals(JobOptions.STORED_STREAM) : spec.jar().isEmpty() && !options.files().isEmpty();
-    Optional<String> obstacle = isUnchecked ? Optional.of(JobOptions.NEED_UPGRADE) : options.obstacleAt(level.getAsInt());
+    Optional<String> obstacle = isUnchecked ? Optional.of("an older version has accepted the job without checking its options; submit it again")
+        : options.obstacleAt(level.getAsInt());
     if (obstacle.isPresent()) {
       throw new JobRefusedException(JobRefusedException.Reason.CONFLICT, obstacle.get());
     }

@@ -46,8 +46,6 @@ public sealed interface InputRange {
   }
 
   /** Has no records. Its task reports the number as {@link Counters#IGNORED_FILES}. */
-  @Since(IgnoredFiles.LEVEL)
-  record IgnoredFiles(int count) implements InputRange {
-    public static final int LEVEL = 6;
-  }
+  @Since(6)
+  record IgnoredFiles(int count) implements InputRange {}
 }

@@ -19,10 +19,6 @@ import java.util.function.Function;
  */
 public record JobOptions(Optional<String> mapper, Optional<String> reducer, Optional<String> combiner, List<String> files,
     Optional<Duration> taskTimeout, Optional<Integer> badRecordAttempts, Optional<String> encoding, boolean isMapOnly) {
-  /** Older nodes would take options for parameters. */
-  public static final int LEVEL = 6;
-  public static final String NEED_UPGRADE =
-      "streaming, side files, 0 reducers and settings for one job need level " + LEVEL + "; run: flotilla upgrade finish";
   /** Older nodes would ignore an encoding. */
   public static final int ENCODING_LEVEL = 8;
   /** The name of each streaming job. */
@@ -77,10 +73,8 @@ public record JobOptions(Optional<String> mapper, Optional<String> reducer, Opti
 
   /** Why a cluster at this level cannot run the job. */
   public Optional<String> obstacleAt(int level) {
-    if (encoding.isPresent() && level < ENCODING_LEVEL) {
-      return Optional.of("an encoding needs level " + ENCODING_LEVEL + "; run: flotilla upgrade finish");
-    }
-    return level < LEVEL && !equals(NONE) ? Optional.of(NEED_UPGRADE) : Optional.empty();
+    return encoding.isPresent() && level < ENCODING_LEVEL
+        ? Optional.of("an encoding needs level " + ENCODING_LEVEL + "; run: flotilla upgrade finish") : Optional.empty();
   }
 
   public boolean isStreaming() {

@@ -31,7 +31,7 @@ public sealed interface TaskWork {
   }
 
   /** Commits one part of the job's output, without sorting. See {@link TableWork} for the time. */
-  @Since(JobOptions.LEVEL)
+  @Since(6)
   record MapOnlyWork(AttemptId id, JobSpec spec, InputSplit split, List<RecordPosition> badRecords, long submittedMillis)
       implements Mapping {
     public MapOnlyWork {

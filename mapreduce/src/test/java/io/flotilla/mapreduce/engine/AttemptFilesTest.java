@@ -20,8 +20,8 @@ class AttemptFilesTest {
   @TempDir
   private Path folder;
 
-  private AttemptFiles start(int level) throws IOException {
-    return new AttemptFiles(folder, () -> level);
+  private AttemptFiles start() throws IOException {
+    return new AttemptFiles(folder);
   }
 
   private AttemptId anyAttempt() {
@@ -31,7 +31,7 @@ class AttemptFilesTest {
 
   @Test
   void anUnfinishedAttemptIsFoundAtEachStartUntilItsJobEnds() throws IOException {
-    AttemptFiles files = start(7);
+    AttemptFiles files = start();
     Set<AttemptId> unfinished = new HashSet<>();
     for (int round = 0; round < 200; round++) {
       AttemptId attempt = anyAttempt();
@@ -43,16 +43,10 @@ class AttemptFilesTest {
       }
     }
     Files.createFile(folder.resolve("job-1-m-1-" + "9".repeat(20)));
-    assertThat(start(7).died()).hasSameElementsAs(unfinished);
+    assertThat(start().died()).hasSameElementsAs(unfinished);
 
-    start(7).removeJob("job-1");
+    start().removeJob("job-1");
     assertThat(unfinished.removeIf(attempt -> attempt.task().jobId().equals("job-1"))).isTrue();
-    assertThat(start(7).died()).hasSameElementsAs(unfinished);
-  }
-
-  @Test
-  void nothingIsStoredBelowLevel7() throws IOException {
-    start(6).add(anyAttempt());
-    assertThat(folder).isEmptyDirectory();
+    assertThat(start().died()).hasSameElementsAs(unfinished);
   }
 }

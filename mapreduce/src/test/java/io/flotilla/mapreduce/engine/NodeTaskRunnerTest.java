@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -97,8 +96,7 @@ class NodeTaskRunnerTest {
     TaskEnvironment environment =
         new TaskEnvironment(MapReduceSettings.from(config), "n1", new WorkFolder(folder.resolve("work")), Optional.empty(), () -> DiskFloor.NONE);
     try {
-      return new NodeTaskRunner(store, environment, folder.resolve("node"), environment.settings().fixedTaskMemoryBytes()::orElseThrow,
-          () -> Level.HIGHEST);
+      return new NodeTaskRunner(store, environment, folder.resolve("node"), environment.settings().fixedTaskMemoryBytes()::orElseThrow);
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -12,9 +12,6 @@ import org.rocksdb.RocksDBException;
  * the bytes are garbage. Thread-safe.
  */
 final class BlobFiles {
-  /** Older programs read the files, but neither verify nor collect them. */
-  static final int LEVEL = 6;
-
   private static final long MIN_EVENT_BYTES = 2 << 10;
   /** Less garbage is not worth a compaction, unless the disk is full. */
   private static final long MIN_GARBAGE_BYTES = 64 << 20;

@@ -1,6 +1,7 @@
 package io.flotilla.persistence.rocksdb;
 
 import com.typesafe.config.Config;
+import io.flotilla.codec.Level;
 import io.flotilla.settings.SettingsReader;
 import java.nio.file.Path;
 
@@ -31,7 +32,7 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
     AUTO, ON, OFF;
 
     boolean isOnAt(int folderLevel) {
-      return this == ON || (this == AUTO && folderLevel >= BlobFiles.LEVEL);
+      return this == ON || (this == AUTO && folderLevel >= Level.FLOOR);
     }
   }
 

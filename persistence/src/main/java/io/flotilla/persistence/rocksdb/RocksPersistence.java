@@ -1,6 +1,5 @@
 package io.flotilla.persistence.rocksdb;
 
-import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.JournalArchive;
 import io.flotilla.persistence.SnapshotArchive;
@@ -41,7 +40,7 @@ public final class RocksPersistence implements Extension {
   private final DurableRecord nodeRecord;
   private final QuarantineStore quarantine;
   private final JournalArchive journalArchive = new Archive();
-  private volatile IntSupplier folderLevel = () -> Level.FIRST;
+  private volatile IntSupplier folderLevel = () -> 0;
 
   private RocksPersistence(ExtendedActorSystem system) {
     PersistenceSettings settings = PersistenceSettings.from(system.settings().config());

@@ -3,6 +3,7 @@ package io.flotilla.persistence.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.CompactionStep;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.rocksdb.JournalStore.Append;
@@ -85,7 +86,7 @@ class BlobFilesTest {
   @Test
   @Timeout(120)
   void aNodeBeginsThemOnlyAtTheirLevel(@TempDir Path data) throws IOException {
-    AtomicInteger level = new AtomicInteger(BlobFiles.LEVEL - 1);
+    AtomicInteger level = new AtomicInteger(Level.FLOOR - 1);
     AtomicInteger looks = new AtomicInteger();
     for (boolean isExpected : List.of(false, true)) {
       try (TestSystem system = TestSystem.start(data)) {

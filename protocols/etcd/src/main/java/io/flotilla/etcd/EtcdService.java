@@ -22,9 +22,6 @@ import java.util.concurrent.CompletionStage;
  * simulated nodes.
  */
 public final class EtcdService implements Service {
-  /** Release 1.0.0 does not start with a replica of this group, so the group must wait until no node can go back. */
-  public static final int LEVEL = 3;
-
   private final PageLimits limits;
   private final Optional<Gateway> gateway;
   private final Announcement announcement;
@@ -60,11 +57,6 @@ public final class EtcdService implements Service {
   @Override
   public Optional<MeteredStore> meteredStore() {
     return Optional.of(meters);
-  }
-
-  @Override
-  public int levelOfGroups() {
-    return LEVEL;
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** The calls for buckets themselves. */
-record BucketCalls(ObjectStore store, OpaqueIds ids) {
+record BucketCalls(ObjectStore store) {
   XmlWriter list(S3Request request) {
     int most = request.reservePage("max-buckets", ObjectStore.MAX_BUCKETS);
     if (most == 0) {
@@ -25,7 +25,7 @@ record BucketCalls(ObjectStore store, OpaqueIds ids) {
     XmlWriter xml = Elements.addOwner(XmlWriter.of("ListAllMyBucketsResult")).begin("Buckets");
     visible.stream().limit(most).forEach(bucket ->
         xml.begin("Bucket").add("Name", bucket.name()).add("CreationDate", Elements.time(bucket.createdMillis())).end());
-    return visible.size() > most ? xml.end().add("ContinuationToken", ids.textOf(visible.get(most - 1).name())) : xml;
+    return visible.size() > most ? xml.end().add("ContinuationToken", OpaqueIds.textOf(visible.get(most - 1).name())) : xml;
   }
 
   void create(S3Request request, S3Reply reply) throws IOException {

@@ -22,17 +22,17 @@ final class Calls {
   private final RenameCall renames;
   private final SnapshotCall snapshots;
 
-  Calls(ObjectStore store, OpaqueIds ids) {
-    buckets = new BucketCalls(store, ids);
+  Calls(ObjectStore store) {
+    buckets = new BucketCalls(store);
     settings = new SettingCalls(store);
     acls = new AclCalls(store);
-    listings = new ListCalls(store, ids);
+    listings = new ListCalls(store);
     reads = new ReadCalls(store);
     attributes = new AttributesCall(store);
     traits = new TraitCalls(store);
     writes = new WriteCalls(store);
     deletions = new DeleteCalls(store);
-    uploads = new UploadCalls(store, ids);
+    uploads = new UploadCalls(store);
     appends = new AppendCall(store);
     renames = new RenameCall(store);
     snapshots = new SnapshotCall(store);

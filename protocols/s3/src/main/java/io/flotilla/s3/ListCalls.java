@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The listings of a bucket. They differ mostly in how a page names the next one. */
-record ListCalls(ObjectStore store, OpaqueIds ids) {
+record ListCalls(ObjectStore store) {
   XmlWriter withMarker(S3Request request) {
     Question question = Question.of(request, "max-keys", request.parameter("marker"));
     NamespaceReply.ObjectPage page = request.access().list(question.listing, store);
@@ -47,7 +47,7 @@ record ListCalls(ObjectStore store, OpaqueIds ids) {
   }
 
   private String tokenOf(String key) {
-    return ids.textOf(Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8)));
+    return OpaqueIds.textOf(Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8)));
   }
 
   private static String keyOf(String token) {
@@ -98,9 +98,9 @@ record ListCalls(ObjectStore store, OpaqueIds ids) {
         .add("KeyMarker", question.encode(question.listing.after())).add("UploadIdMarker", idMarker);
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
-        .add("NextUploadIdMarker", page.uploads().isEmpty() ? "" : ids.textOf(page.uploads().getLast().id())));
+        .add("NextUploadIdMarker", page.uploads().isEmpty() ? "" : OpaqueIds.textOf(page.uploads().getLast().id())));
     for (NamespaceReply.UploadInfo upload : page.uploads()) {
-      xml.begin("Upload").add("Key", question.encode(upload.key())).add("UploadId", ids.textOf(upload.id()));
+      xml.begin("Upload").add("Key", question.encode(upload.key())).add("UploadId", OpaqueIds.textOf(upload.id()));
       Elements.addUploadFacts(xml).add("Initiated", Elements.time(upload.createdMillis())).end();
     }
     return question.end(xml, page.commonPrefixes());

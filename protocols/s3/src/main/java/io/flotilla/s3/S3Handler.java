@@ -44,12 +44,12 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
   private final RequestListener requests;
 
-  S3Handler(ObjectStore store, HostNames hosts, OpaqueIds ids, S3Keys keys, S3Health health, S3Events events,
+  S3Handler(ObjectStore store, HostNames hosts, S3Keys keys, S3Health health, S3Events events,
       RequestListener requests) {
     this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
         S3Budgets.USUAL_WAIT, System::nanoTime);
     this.store = store;
-    this.calls = new Calls(store, ids);
+    this.calls = new Calls(store);
     this.hosts = hosts;
     this.crossOrigin = new CrossOrigin(store);
     this.forms = new FormCall(store);

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +25,7 @@ public final class S3Port implements Service {
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
   public S3Port(S3Settings settings, AllowedHosts hosts, ObjectStore store, S3Keys keys, S3Health health, S3Events events,
-      RequestListener requests, BooleanSupplier admitsClients, IntSupplier folderLevel) {
+      RequestListener requests, BooleanSupplier admitsClients) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.MAX_CONNECTIONS,
         open -> settings.connections().holdUpTo(open) + SPARE_CONNECTIONS, System::nanoTime);
     ConnectionPlaces places = new ConnectionPlaces(S3Settings.MAX_CONNECTIONS, settings.connections());
@@ -34,7 +33,7 @@ public final class S3Port implements Service {
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
           places, settings.withLargeBuffers(), settings.silenceTimeout(),
-          new S3Handler(store, names, new OpaqueIds(folderLevel), keys, health, events, requests), admitsClients);
+          new S3Handler(store, names, keys, health, events, requests), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The calls of one multipart upload. All of them need the permission to write its key. */
-record UploadCalls(ObjectStore store, OpaqueIds ids) {
+record UploadCalls(ObjectStore store) {
   static final int MAX_PARTS = 10_000;
 
   XmlWriter create(S3Request request, S3Reply reply) {
@@ -41,7 +41,7 @@ record UploadCalls(ObjectStore store, OpaqueIds ids) {
       reply.add(AcceptedHeaders.ALGORITHM, choice.algorithm());
       reply.add(PartChecksums.TYPE, PartChecksums.typeOf(choice.isComposite()));
     });
-    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", ids.textOf(id));
+    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", OpaqueIds.textOf(id));
   }
 
   void putPart(S3Request request, S3Reply reply) throws IOException {

@@ -2,6 +2,7 @@ package io.flotilla.zookeeper;
 
 import io.flotilla.cluster.NodeQuestions.Target;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.codec.Level;
 import io.flotilla.codec.Since;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.SessionClient;
@@ -19,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the nodes for the clients of sessions, which the tree does not store. Thread-safe. */
 public final class SessionDirectory {
-  private static final Target<FindClients, FoundClients> DIRECTORY = Target.since(5, "zookeeper-session-directory", Duration.ofSeconds(1));
+  private static final Target<FindClients, FoundClients> DIRECTORY = Target.since(Level.FLOOR, "zookeeper-session-directory", Duration.ofSeconds(1));
 
   @Since(5)
   public record FindClients(List<Long> sessionIds, ActorRef<FoundClients> replyTo) {

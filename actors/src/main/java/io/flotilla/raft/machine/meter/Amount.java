@@ -3,7 +3,7 @@ package io.flotilla.raft.machine.meter;
 import io.flotilla.codec.Since;
 
 /** The size and the number of some records. */
-@Since(Meters.LEVEL)
+@Since(6)
 public record Amount(long bytes, long keys) {
   public static final Amount NONE = new Amount(0, 0);
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * @param amount exactly that of the records before the cursor
  * @param rest an estimate of the other records. Otherwise a repeated count would hide the writes until it ends
  */
-@Since(Meters.LEVEL)
+@Since(6)
 public record Meter(MeteredRange range, byte[] cursor, Amount amount, Amount rest) {
   static Meter begin(MeteredRange range) {
     return new Meter(range, range.start(), Amount.NONE, Amount.NONE);

@@ -5,7 +5,7 @@ import io.flotilla.raft.machine.layers.Span;
 import java.util.Arrays;
 
 /** The records that one meter counts. Unlike spans, ranges with equal bytes are equal. */
-@Since(Meters.LEVEL)
+@Since(6)
 public record MeteredRange(byte[] start, byte[] end) implements Comparable<MeteredRange> {
   public static MeteredRange of(Span span) {
     return new MeteredRange(span.start(), span.end());

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
  * a later step finds the other ones. Not thread-safe.
  */
 public final class Meters {
-  public static final int LEVEL = 6;
   /** The work for a record whose value is not read. It is a part of the stored format, because old logs are replayed. */
   public static final int ROW_WORK_BYTES = 1024;
 

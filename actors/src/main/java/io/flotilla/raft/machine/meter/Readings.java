@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param number counts the changes of the list of ranges
  */
-@Since(Meters.LEVEL)
+@Since(6)
 public record Readings(long number, List<Meter> meters) {
   public static final RecordCodec<Readings> CODEC = RecordCodec.of(Readings.class);
 

@@ -1,7 +1,5 @@
 package io.flotilla.etcd.gateway;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
@@ -43,17 +41,10 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
   private static final EtcdError COMMAND_TOO_LARGE =
       EtcdError.TOO_LARGE.dueTo(Refusal.Kind.LIMIT, "the request is too large for Raft's log", "flotilla.raft.max-command-size");
 
-  /**
-   * {@code addsData} is false for a command that a full group must accept. An upgrade raises the nodes before the group.
-   * In between, the group cannot read a restricted write, and gets the batch again in the form of its own level.
-   */
+  /** {@code addsData} is false for a command that a full group must accept. */
   public CompletionStage<EtcdReply> send(EtcdCommand command, boolean addsData) {
     GroupRequest.Kind kind = addsData ? GroupRequest.Kind.COMMAND : GroupRequest.Kind.RECLAIMING_COMMAND;
-    return send(kind, EtcdCommand.CODEC.encode(command), false)
-        .thenCompose(reply -> reply instanceof Malformed && command instanceof EtcdCommand.Batch batch
-            ? send(kind, EtcdCommand.CODEC.encode(batch.unrestricted()), false)
-            : completedFuture(reply))
-        .thenApply(EtcdGroup::unlessRefused);
+    return send(kind, EtcdCommand.CODEC.encode(command), false).thenApply(EtcdGroup::unlessRefused);
   }
 
   public CompletionStage<EtcdReply> ask(EtcdQuery query, GroupRequest.Kind kind) {

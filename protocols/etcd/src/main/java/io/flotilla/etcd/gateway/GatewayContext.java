@@ -57,7 +57,7 @@ final class GatewayContext {
     replicas = new Replicas(node);
     pacer = new Pacer(self::pause);
     throttle = new CallThrottle(node.throttles().of(ClientPort.ETCD), group.limit(), self);
-    pages = new Pages(group, leadership, self, pacer, throttle, node::folderLevel);
+    pages = new Pages(group, leadership, self, pacer, throttle);
     feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);
@@ -142,7 +142,7 @@ final class GatewayContext {
 
   /** Only the group knows which keys a lease has at the moment of the write. So the caller's rights travel along. */
   private Write maybeRestrict(Call call, Transaction transaction) {
-    if (!transaction.namesLease(_ -> true) || node.folderLevel() < Write.Restricted.LEVEL) {
+    if (!transaction.namesLease(_ -> true)) {
       return transaction;
     }
     Access.Rights rights = rightsOf(call);

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.etcd.store.EtcdCommand.SweepNow;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.wire.ClusterMessages.HashKvRequest;
@@ -69,13 +68,9 @@ final class MaintenanceCalls {
     }));
   }
 
-  /** At a lower level, the sweep comes at its usual time. */
   private CompletionStage<State> sweepNow(Call call) {
-    return context.self.adopt(new LevelClient(context.node.groups()).read(EtcdGroup.ID)).thenCompose(level ->
-        level.orElseThrow(EtcdError.NO_LEADER::exception) < SweepNow.LEVEL
-            ? context.pages.state(GroupRequest.Kind.QUERY)
-            : context.self.adopt(context.group.send(new SweepNow(), false))
-                .thenCompose(reply -> context.pages.awaitSweep(call, ((State) reply).floor())));
+    return context.self.adopt(context.group.send(new SweepNow(), false))
+        .thenCompose(reply -> context.pages.awaitSweep(call, ((State) reply).floor()));
   }
 
   private CompletionStage<AdminReply> reclaim() {

@@ -23,7 +23,6 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
-import io.flotilla.raft.actor.RaftClientProtocol.Request.IndexedRead;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Reads pages for calls, within the memory for answers. */
@@ -45,19 +43,16 @@ final class Pages {
   private final Self self;
   private final Pacer pacer;
   private final CallThrottle throttle;
-  private final IntSupplier level;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, List<CompletableFuture<EtcdReply>>> shared = new HashMap<>();
 
-  /** {@code level} is one that all nodes understand. */
-  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, CallThrottle throttle, IntSupplier level) {
+  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer, CallThrottle throttle) {
     this.group = group;
     this.leadership = leadership;
     this.serializable = new SerializableReads(group, leadership, self);
     this.self = self;
     this.pacer = pacer;
     this.throttle = throttle;
-    this.level = level;
   }
 
   /** A linearizable query with a small reply. */
@@ -103,19 +98,13 @@ final class Pages {
 
   /** Like {@link #scan}. A page that is only measured needs no room. */
   CompletionStage<Encoded> encoded(Call call, EncodedScan query, boolean maybeStale) {
-    return withinMemory(call, () -> level.getAsInt() >= EncodedScan.LEVEL
-        ? askForPage(call, query, query.scan(), maybeStale)
-        : askForPage(call, query.plain(), query.scan(), maybeStale).thenApply(query::replyOf)).thenApply(Encoded.class::cast);
-  }
-
-  private CompletionStage<EtcdReply> askForPage(Call call, EtcdQuery query, Scan scan, boolean maybeStale) {
-    return throttle.read(call, scan.keys().isOneKey() ? Demand.Kind.READ : Demand.Kind.SCAN, Pages::sizeOf,
-        () -> maybeStale ? askSerializably(query) : ask(query, scan.moment() instanceof AtRevision ? Kind.QUERY : kindAtPosition()));
+    return withinMemory(call, () -> askForPage(call, query, query.scan(), maybeStale)).thenApply(Encoded.class::cast);
   }
 
   /** A page at a position is the same at each replica that has reached it. So it needs no round, and depends on no clock. */
-  private Kind kindAtPosition() {
-    return level.getAsInt() >= IndexedRead.LEVEL ? Kind.UNCONFIRMED_QUERY : Kind.LEASE_QUERY;
+  private CompletionStage<EtcdReply> askForPage(Call call, EtcdQuery query, Scan scan, boolean maybeStale) {
+    return throttle.read(call, scan.keys().isOneKey() ? Demand.Kind.READ : Demand.Kind.SCAN, Pages::sizeOf,
+        () -> maybeStale ? askSerializably(query) : ask(query, scan.moment() instanceof AtRevision ? Kind.QUERY : Kind.UNCONFIRMED_QUERY));
   }
 
   /** The current version of one key, with its value. */
@@ -141,7 +130,7 @@ final class Pages {
 
   /** Without a leader, watchers get the history that a replica has. */
   private Kind kindForWatchers() {
-    return leadership.isLost() ? Kind.STALE_QUERY : kindAtPosition();
+    return leadership.isLost() ? Kind.STALE_QUERY : Kind.UNCONFIRMED_QUERY;
   }
 
   /** The state from which a new watcher starts. The local replica decides only if it has the start revision. */

@@ -3,7 +3,6 @@ package io.flotilla.etcd.store;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.raft.machine.meter.MeterCommand;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.List;
 
 /** The commands in the group's log. Each may arrive twice or late. */
@@ -14,13 +13,7 @@ public sealed interface EtcdCommand {
    * Writes that were waiting at a gateway. A session has one batch in progress, so each batch confirms the reply to the
    * one before.
    */
-  record Batch(long session, long sequence, Bounds bounds, List<Write> writes) implements EtcdCommand {
-    /** The same batch for a group below {@link Write.Restricted#LEVEL}. */
-    public Batch unrestricted() {
-      return new Batch(session, sequence, bounds, writes.stream()
-          .map(write -> write instanceof Write.Restricted restricted ? restricted.transaction() : write).toList());
-    }
-  }
+  record Batch(long session, long sequence, Bounds bounds, List<Write> writes) implements EtcdCommand {}
 
   /** The alarm. It ends the leases that are due, and sweeps up to this many changes. */
   record Expire(int maxChanges) implements EtcdCommand {}
@@ -38,12 +31,10 @@ public sealed interface EtcdCommand {
   record RaiseRevision(long revision) implements EtcdCommand {}
 
   /** Begins the sweep up to the floor, without waiting for reads in progress. */
-  @Since(SweepNow.LEVEL)
-  record SweepNow() implements EtcdCommand {
-    public static final int LEVEL = 5;
-  }
+  @Since(5)
+  record SweepNow() implements EtcdCommand {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record ChangeMeters(MeterCommand command) implements EtcdCommand {}
 
   /** Sets the URL of a node's port. It is empty if the node has none. */

@@ -2,7 +2,6 @@ package io.flotilla.etcd.store;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ public sealed interface EtcdQuery {
 
   record GetMembers() implements EtcdQuery {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record GetMeters() implements EtcdQuery {}
 
   /** Decides the conditions of a transaction that changes nothing. */
@@ -43,17 +42,15 @@ public sealed interface EtcdQuery {
    * @param field the number of the response's field for the entries
    * @param onlyMeasures whether only the size is wanted. Then no value is read
    */
-  @Since(EncodedScan.LEVEL)
+  @Since(5)
   record EncodedScan(Scan scan, int field, boolean onlyMeasures) implements EtcdQuery {
-    public static final int LEVEL = 5;
-
     /** The scan whose page {@link #replyOf} needs. */
-    public Scan plain() {
+    Scan plain() {
       return onlyMeasures ? scan.withValues(false) : scan;
     }
 
     /** A refusal stays as it is. */
-    public EtcdReply replyOf(EtcdReply toPlain) {
+    EtcdReply replyOf(EtcdReply toPlain) {
       if (!(toPlain instanceof EtcdReply.Scanned page)) {
         return toPlain;
       }

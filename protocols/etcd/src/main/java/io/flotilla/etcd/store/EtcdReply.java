@@ -2,7 +2,6 @@ package io.flotilla.etcd.store;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.raft.machine.meter.Readings;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply
    *
    * @param sizeBytes of the encoded entries, even if they were only measured
    */
-  @Since(EtcdQuery.EncodedScan.LEVEL)
+  @Since(5)
   record Encoded(long revision, Position at, long keys, long matching, Optional<byte[]> next, int entries,
       Optional<byte[]> lastKey, long sizeBytes, byte[] bytes) implements EtcdReply {}
 
@@ -73,7 +72,7 @@ public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply
 
   record KeyPage(List<byte[]> keys) implements EtcdReply {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record Metered(Readings readings) implements EtcdReply {}
 
   record ImportRefused(String reason) implements EtcdReply {}

@@ -7,7 +7,6 @@ import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.PartWriter;
 import io.flotilla.raft.machine.SnapshotParts;
 import io.flotilla.raft.machine.StateParts;
-import io.flotilla.raft.machine.meter.Meters;
 import io.flotilla.raft.machine.meter.Readings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +26,7 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
 
   record LeasePart(Lease lease) implements Part {}
 
-  @Since(Meters.LEVEL)
+  @Since(6)
   record MetersPart(Readings readings) implements Part {}
 
   record LastPart(boolean hasFiles, long revision, long timeMillis, Usage usage, Compaction compaction, Import latestImport,

@@ -26,10 +26,8 @@ public sealed interface Write permits Transaction, Write.Compact, Write.Grant, W
    * A transaction that may attach keys only to leases whose keys are all in the {@code permitted} spans. Otherwise a
    * user could add a key to another user's lease, and that user could no longer revoke it.
    */
-  @Since(Restricted.LEVEL)
+  @Since(5)
   record Restricted(Transaction transaction, List<KeySpan> permitted) implements Write {
-    public static final int LEVEL = 5;
-
     @Override
     public long sizeBytes() {
       long bytes = transaction.sizeBytes();

@@ -198,7 +198,7 @@ class EtcdMachineTest {
   @ParameterizedTest
   @CsvSource({"a b c, true", "c a1 b a, true", "'', true", "b c, false", "a c, false", "a b, false", "a b1 c, false"})
   void aKeyJoinsALeaseOnlyIfAllItsKeysArePermitted(String prefixes, boolean isPermitted) {
-    machine.useLevel(Write.Restricted.LEVEL);
+    machine.useLevel(5);
     Stream.of(1, 2).forEach(lease -> write(new Write.Grant(lease, 60)));
     Stream.of("a1", "b", "c1").forEach(key -> put(key, 1, 1));
     put("of another lease", 1, 2);

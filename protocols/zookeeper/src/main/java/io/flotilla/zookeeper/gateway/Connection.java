@@ -9,6 +9,8 @@ import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Handshake;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,12 +81,10 @@ final class Connection {
     var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, gateway.random.nextLong(), handshake.lastZxidSeen());
     Attempt attempt = new Attempt(handshake, frameBytes, password, gateway.nanos());
     phase = new Attaching(new ArrayList<>(), attempt);
-    HandshakeCall call = new HandshakeCall(gateway, patience(), outcome -> onAttachOutcome(attempt, outcome));
-    if (isNew) {
-      call.open(new TreeCommand.Open(login, gateway.settings.maxSessions()));
-    } else {
-      call.attach(new TreeCommand.Attach(handshake.sessionId(), login));
-    }
+    long wallMicros = ChronoUnit.MICROS.between(Instant.EPOCH, gateway.wallClock.instant());
+    TreeCommand command = isNew ? new TreeCommand.OpenAt(new TreeCommand.Open(login, gateway.settings.maxSessions()), wallMicros)
+        : new TreeCommand.Attach(handshake.sessionId(), login);
+    gateway.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
   }
 
   private record Attempt(Handshake handshake, int frameBytes, byte[] password, long sentNanos) {}
@@ -133,7 +133,7 @@ final class Connection {
   }
 
   private Waiting parse(byte[] frame) {
-    return Waiting.parse(frame, gateway.level.getAsInt(), gateway.nanos());
+    return Waiting.parse(frame, gateway.nanos());
   }
 
   /** While the socket does not read, the client's pings cannot arrive. An answered request batch then stands in for them. */

@@ -61,7 +61,7 @@ final class GatewayActor implements TreeCalls {
     this.status = status;
     nodeId = node.self().id();
     tree = new TreeClient(node.groups(), node.time());
-    gatewayContext = new GatewayContext(settings, this, node::folderLevel, node.clock()::nanos, wallClock, node.newRandom(),
+    gatewayContext = new GatewayContext(settings, this, node.clock()::nanos, wallClock, node.newRandom(),
         events, node.requests(), node.throttles().of(ClientPort.ZOOKEEPER),
         task -> context.getSelf().tell(new Deferred(task)));
   }
@@ -145,11 +145,6 @@ final class GatewayActor implements TreeCalls {
   @Override
   public void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler) {
     pipe(tree.ask(query, kind, limit), handler);
-  }
-
-  @Override
-  public void after(Duration pause, Runnable handler) {
-    var _ = context.scheduleOnce(pause, context.getSelf(), new Deferred(handler));
   }
 
   private void pipe(CompletionStage<TreeOutcome> call, Consumer<TreeOutcome> handler) {

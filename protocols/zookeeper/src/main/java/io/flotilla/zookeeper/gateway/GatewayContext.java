@@ -6,7 +6,6 @@ import io.flotilla.port.budget.User;
 import io.flotilla.traffic.RequestListener;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -14,8 +13,6 @@ import java.util.random.RandomGenerator;
 final class GatewayContext {
   final GatewaySettings settings;
   final TreeCalls tree;
-  /** A level that all nodes understand. The tree reaches it a little later. */
-  final IntSupplier level;
   final InstantSource wallClock;
   final RandomGenerator random;
   final GatewayEvents events;
@@ -35,11 +32,10 @@ final class GatewayContext {
   /** Runs a task in the gateway's actor. Any thread may use it. */
   final Executor soon;
 
-  GatewayContext(GatewaySettings settings, TreeCalls tree, IntSupplier level, LongSupplier clock, InstantSource wallClock,
+  GatewayContext(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock,
       RandomGenerator random, GatewayEvents events, RequestListener requests, Throttle throttle, Executor soon) {
     this.settings = settings;
     this.tree = tree;
-    this.level = level;
     this.clock = clock;
     this.wallClock = wallClock;
     this.random = random;

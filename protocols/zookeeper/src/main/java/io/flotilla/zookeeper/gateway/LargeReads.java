@@ -29,9 +29,9 @@ final class LargeReads {
     this.maxAnswerBytes = maxAnswerBytes;
   }
 
-  /** Answers the first request of the call. It gets the {@code refusal} if the leader's program is too old to send pieces. */
-  void add(ReadCall call, Answer refusal) {
-    queue.addLast(new Assembly(call, refusal, random.nextLong()));
+  /** Answers the first request of the call. */
+  void add(ReadCall call) {
+    queue.addLast(new Assembly(call, random.nextLong()));
     proceed();
   }
 
@@ -46,14 +46,12 @@ final class LargeReads {
 
   private final class Assembly {
     private final ReadCall call;
-    private final Answer refusal;
     private final long token;
     private ByteBuffer body = NOTHING;
     private long zxid;
 
-    Assembly(ReadCall call, Answer refusal, long token) {
+    Assembly(ReadCall call, long token) {
       this.call = call;
-      this.refusal = refusal;
       this.token = token;
     }
 
@@ -70,7 +68,6 @@ final class LargeReads {
           return;
         }
         case TreeOutcome.Replied(TreeReply.Piece piece) -> onPiece(piece);
-        case TreeOutcome.Replied(TreeReply.Malformed _) -> complete(refusal);
         case TreeOutcome.Replied _, TreeOutcome.Full _, TreeOutcome.Unknown _ -> {
           queue.remove(this);
           call.handler().accept(outcome);

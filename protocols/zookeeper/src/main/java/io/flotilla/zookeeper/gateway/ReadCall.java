@@ -52,7 +52,7 @@ record ReadCall(GatewayContext gateway, Run run, Duration limit, HeldAnswers mem
     }
     List<Answer> answers = all.stream().takeWhile(answer -> answer.error() != ErrorCode.MARSHALLING_ERROR).toList();
     if (answers.isEmpty()) {
-      gateway.largeReads.add(this, all.getFirst());
+      gateway.largeReads.add(this);
     } else if (memory.reserve(sizeOf(answers), this::send)) {
       complete(answers);
     }

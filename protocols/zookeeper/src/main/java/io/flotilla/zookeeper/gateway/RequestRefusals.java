@@ -10,7 +10,6 @@ import io.flotilla.zookeeper.tree.Multis;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
 import io.flotilla.zookeeper.wire.Request;
-import io.flotilla.zookeeper.wire.RequestParser;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,10 +27,6 @@ final class RequestRefusals {
     }
     if (code == ErrorCode.RECONFIG_DISABLED) {
       return new Refusal.Cause(UNSUPPORTED, "reconfig is not supported; to change the membership, use: flotilla nodes");
-    }
-    if (code == ErrorCode.BAD_ARGUMENTS) {
-      return new Refusal.Cause(LIMIT, "a multi has more than %s operations; to allow that, run: flotilla upgrade finish"
-          .formatted(RequestParser.MAX_MULTI_PARTS));
     }
     return new Refusal.Cause(UNSUPPORTED, "a request of the type %s cannot be decoded".formatted(request.title()));
   }

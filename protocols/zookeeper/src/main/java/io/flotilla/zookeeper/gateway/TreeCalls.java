@@ -11,6 +11,4 @@ interface TreeCalls {
   void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler);
 
   void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler);
-
-  void after(Duration pause, Runnable handler);
 }

@@ -11,10 +11,8 @@ import java.util.Optional;
 
 /**
  * A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory.
- *
- * @param level the node's level when the request arrived. So an upgrade does not change what the bytes are decoded to
  */
-record Waiting(int xid, Run.Operation operation, int level, Kind kind, boolean mayJoinWrites, boolean concernsWatches,
+record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrites, boolean concernsWatches,
     long receivedNanos) {
   /** Only a mixed batch has requests of several kinds. */
   enum Kind {
@@ -33,19 +31,19 @@ record Waiting(int xid, Run.Operation operation, int level, Kind kind, boolean m
   }
 
   /** The frame must have a whole header. */
-  static Waiting parse(byte[] frame, int level, long receivedNanos) {
+  static Waiting parse(byte[] frame, long receivedNanos) {
     ByteBuffer header = ByteBuffer.wrap(frame);
     int xid = header.getInt();
     int opcode = header.getInt();
     byte[] body = Arrays.copyOfRange(frame, Frames.REQUEST_HEADER_BYTES, frame.length);
-    Request request = RequestParser.parse(opcode, body, level);
+    Request request = RequestParser.parse(opcode, body);
     boolean mayJoinWrites = request instanceof Request.Write || request instanceof Request.SimpleRead;
-    return new Waiting(xid, new Run.Operation(opcode, body), level, kindOf(request), mayJoinWrites, concernsWatches(request),
+    return new Waiting(xid, new Run.Operation(opcode, body), kindOf(request), mayJoinWrites, concernsWatches(request),
         receivedNanos);
   }
 
   Request decode() {
-    return RequestParser.parse(operation.opcode(), operation.body(), level);
+    return RequestParser.parse(operation.opcode(), operation.body());
   }
 
   /** The request, if the gateway must look at the connection's watches for it. */

@@ -61,7 +61,7 @@ final class WriteCalls {
   /** The first request must be a write. It never waits for the room of the requests that could join it. */
   List<Waiting> nextBatch() {
     List<Waiting> plain = requests.nextRun();
-    if (gateway.level.getAsInt() < TreeCommand.WriteAndRead.LEVEL || connection.isClientGone()) {
+    if (connection.isClientGone()) {
       return plain;
     }
     List<Waiting> mixed = requests.nextMixedRun(maxMixedRequests);
@@ -83,9 +83,8 @@ final class WriteCalls {
 
   private void onMixedOutcome(List<Waiting> batch, Run run, TreeOutcome outcome, Handler handler) {
     gateway.mixedReadBytes -= readBytesOf(batch);
-    boolean isRefused = outcome instanceof TreeOutcome.Full || outcome instanceof TreeOutcome.Replied(TreeReply.Malformed _);
-    if (isRefused && connection.isOpen()) {
-      sendFirstKindAlone(batch, run, outcome, handler);
+    if (outcome instanceof TreeOutcome.Full && connection.isOpen()) {
+      sendFirstKindAlone(batch, run, handler);
       return;
     }
     if (outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var answers)) && answers.size() < batch.size()) {
@@ -94,15 +93,12 @@ final class WriteCalls {
     handler.onOutcome(batch.size(), outcome);
   }
 
-  /**
-   * The group is full, or has not reached the level yet. In the second case, another copy of the mixed batch may still be applied. So
-   * this command has the same number, and its own refusal proves nothing.
-   */
-  private void sendFirstKindAlone(List<Waiting> batch, Run run, TreeOutcome refusal, Handler handler) {
+  /** A full group refuses a mixed batch, but may accept its first requests, if they delete. */
+  private void sendFirstKindAlone(List<Waiting> batch, Run run, Handler handler) {
     int count = countOfFirstKind(batch);
     maxMixedRequests = count;
     Run plain = new Run(run.attachment(), run.caller(), run.maxAnswerBytes(), run.operations().subList(0, count));
-    sendPlain(batch.getFirst().kind(), plain, outcome -> handler.onOutcome(count, outcome instanceof TreeOutcome.Full ? refusal : outcome));
+    sendPlain(batch.getFirst().kind(), plain, outcome -> handler.onOutcome(count, outcome));
   }
 
   private static int countOfFirstKind(List<Waiting> batch) {
@@ -124,32 +120,17 @@ final class WriteCalls {
 
   private void sendInWave(TreeCommand command, boolean reclaims, Consumer<TreeOutcome> handler) {
     long wave = gateway.writeBatcher.join();
-    Consumer<TreeOutcome> last = outcome -> {
+    TreeCommand sent = reclaims || !gateway.settings.enforcesQuotas() ? command : withinQuotas(command);
+    gateway.tree.send(sent, reclaims, connection.patience(), outcome -> {
       gateway.writeBatcher.onReply(wave);
       handler.accept(outcome);
-    };
-    if (reclaims || !gateway.settings.enforcesQuotas() || gateway.level.getAsInt() < TreeCommand.WriteWithinQuotas.LEVEL) {
-      gateway.tree.send(command, reclaims, connection.patience(), last);
-    } else {
-      sendWithinQuotas(command, last);
-    }
+    });
   }
 
-  /**
-   * An upgrade raises the tree a moment after the nodes. Meanwhile, the batch is sent again without the quotas. A late copy of
-   * the first command may still be applied, so a full group's refusal of the second one proves nothing.
-   */
-  private void sendWithinQuotas(TreeCommand bare, Consumer<TreeOutcome> handler) {
+  private TreeCommand withinQuotas(TreeCommand bare) {
     boolean isLegacy = gateway.settings.hasLegacyErrors();
-    TreeCommand within = bare instanceof TreeCommand.WriteAndRead(var write, int maxReadBytes)
+    return bare instanceof TreeCommand.WriteAndRead(var write, int maxReadBytes)
         ? new TreeCommand.WriteWithinQuotas(write, Optional.of(maxReadBytes), isLegacy)
         : new TreeCommand.WriteWithinQuotas((TreeCommand.Write) bare, Optional.empty(), isLegacy);
-    gateway.tree.send(within, false, connection.patience(), first -> {
-      if (first instanceof TreeOutcome.Replied(TreeReply.Malformed _)) {
-        gateway.tree.send(bare, false, connection.patience(), second -> handler.accept(second instanceof TreeOutcome.Full ? first : second));
-      } else {
-        handler.accept(first);
-      }
-    });
   }
 }

@@ -1,7 +1,7 @@
 /**
  * A node's side of its clients' connections. One actor, {@code GatewayActor}, runs all other classes here, which are pure.
  *
- * <p>Begin with {@code Connection}, which watches the time limits. {@code HandshakeCall} gets its session.
+ * <p>Begin with {@code Connection}, which watches the time limits.
  * {@code RequestBatches} then sends the client's requests to the tree, one request batch at a time, and puts answers and events in the
  * order of their zxids. {@code Feed} brings the changes, and {@code Subscriptions} says which connections they concern. {@code Outbox}
  * holds frames back until {@code Renewals} has proved that the session is alive. {@code WriteBatcher} lets the writes of all

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param deadlineMillis the group's time at which the import counts as abandoned. Each page moves it
  */
-@Since(TreeCommand.BeginSubtreeImport.LEVEL)
+@Since(7)
 record StagedSubtree(String target, boolean enforcesQuotas, long deadlineMillis) {
   static final Duration PATIENCE = Duration.ofMinutes(10);
   /** At the end, the znodes exist twice for a moment, and each has a change. A group without that room must refuse the pages. */

@@ -19,10 +19,8 @@ public sealed interface TreeCommand {
    * An {@link Open} whose id is also at least the gateway's Unix time in microseconds. Otherwise a restored or recreated tree
    * would repeat the ids of the former one, and applications would take a dead session's state for that of a live one.
    */
-  @Since(OpenAt.LEVEL)
-  record OpenAt(Open open, long wallMicros) implements TreeCommand {
-    public static final int LEVEL = 7;
-  }
+  @Since(7)
+  record OpenAt(Open open, long wallMicros) implements TreeCommand {}
 
   /** Moves a session to a new connection. */
   record Attach(long sessionId, Login login) implements TreeCommand {}
@@ -57,10 +55,8 @@ public sealed interface TreeCommand {
    *
    * @param maxReadBytes for the answers of all its reads together
    */
-  @Since(WriteAndRead.LEVEL)
-  record WriteAndRead(Write write, int maxReadBytes) implements TreeCommand {
-    public static final int LEVEL = 5;
-  }
+  @Since(5)
+  record WriteAndRead(Write write, int maxReadBytes) implements TreeCommand {}
 
   /**
    * A {@link Write} or a {@link WriteAndRead} that the hard limits of quotas may refuse.
@@ -68,10 +64,8 @@ public sealed interface TreeCommand {
    * @param maxReadBytes that of the latter
    * @param hasLegacyErrors whether a refused part of a {@code multi} gets the code that old clients know
    */
-  @Since(WriteWithinQuotas.LEVEL)
-  record WriteWithinQuotas(Write write, Optional<Integer> maxReadBytes, boolean hasLegacyErrors) implements TreeCommand {
-    public static final int LEVEL = Quotas.LEVEL;
-  }
+  @Since(6)
+  record WriteWithinQuotas(Write write, Optional<Integer> maxReadBytes, boolean hasLegacyErrors) implements TreeCommand {}
 
   /** Ends a session, and deletes its ephemeral znodes. */
   record Close(Attachment attachment) implements TreeCommand {}
@@ -112,10 +106,8 @@ public sealed interface TreeCommand {
    *
    * @param target must not exist, and needs a persistent parent
    */
-  @Since(BeginSubtreeImport.LEVEL)
-  record BeginSubtreeImport(long attempt, long token, String target, boolean enforcesQuotas) implements ImportStep {
-    public static final int LEVEL = 7;
-  }
+  @Since(7)
+  record BeginSubtreeImport(long attempt, long token, String target, boolean enforcesQuotas) implements ImportStep {}
 
   /** The znodes that follow the first {@code after} ones. A parent must come before its children. */
   record ImportPage(long attempt, long after, List<SavedZnode> znodes) implements ImportStep {

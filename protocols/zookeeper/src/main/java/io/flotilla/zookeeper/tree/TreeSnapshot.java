@@ -31,10 +31,10 @@ final class TreeSnapshot {
   record ImportedPart(String path, Znode znode) implements Part {}
 
   /** Left out while it is 0. */
-  @Since(TreeCommand.OpenAt.LEVEL)
+  @Since(7)
   record SessionIdFloor(long sessionId) implements Part {}
 
-  @Since(TreeCommand.BeginSubtreeImport.LEVEL)
+  @Since(7)
   record SubtreePart(StagedSubtree subtree) implements Part {}
 
   record End(Tree.Counters counters, ImportAttempt attempt) implements Part {}

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.gateway.LocalGateway.Client;
-import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.wire.Bodies;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.AddWatchRequest;
@@ -21,8 +18,6 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory of frames that wait for a renewal, and their reports. */
 class HeldFramesTest {
@@ -86,14 +81,11 @@ class HeldFramesTest {
   }
 
   @Test
-  void aLeaderThatSendsNoPiecesCostsOnlyTheLargeAnswer() {
+  void aLargeAnswerIsAssembledFromPieces() {
     Client client = gateway.connect();
     Stream.of("/a", "/b").forEach(path -> client.call(Opcode.CREATE, new CreateRequest(path + "x".repeat(600_000), null, Bodies.OPEN, 0)));
 
     assertThat(client.call(Opcode.GET_CHILDREN, new GetDataRequest("/", false)).getLast().length).isGreaterThan(1_200_000);
-    gateway.isLeaderOld = true;
-    ByteBuffer answer = ByteBuffer.wrap(client.call(Opcode.GET_CHILDREN, new GetDataRequest("/", false)).getLast());
-    assertThat(answer.getInt(Integer.BYTES + Long.BYTES)).isEqualTo(ErrorCode.MARSHALLING_ERROR.number());
     assertThat(client.closeReason).isEmpty();
   }
 
@@ -105,24 +97,6 @@ class HeldFramesTest {
     readers.forEach(reader -> reader.call(Opcode.GET_DATA, new GetDataRequest("/large", false)));
 
     assertThat(gateway.connect().createAndRead(20)).hasSize(21).containsOnly(ErrorCode.OK.number());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aMixedBatchDuringAnUpgradeIsAppliedOnce(boolean hasLateCopy) {
-    gateway.machine.useLevel(TreeCommand.WriteAndRead.LEVEL - 1);
-    gateway.nodeLevel = TreeCommand.WriteAndRead.LEVEL;
-    List<TreeCommand> refused = new ArrayList<>();
-    gateway.afterRefusal = command -> {
-      refused.add(command);
-      if (hasLateCopy) {
-        gateway.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
-        var _ = gateway.apply(command);
-      }
-    };
-
-    assertThat(gateway.connect().createAndRead(1)).hasSize(2).containsOnly(ErrorCode.OK.number());
-    assertThat(refused).hasSize(1);
   }
 
   @Test

@@ -16,8 +16,6 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class LargeMultisTest {
   private final LocalGateway gateway = new LocalGateway();
@@ -37,18 +35,6 @@ class LargeMultisTest {
     client.call(Opcode.EXISTS, new GetDataRequest(paths.getLast(), false));
     assertThat(client.lastError()).isEqualTo(ErrorCode.NO_NODE.number());
     assertThat(gateway.refusals).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"10000, OK", "10001, BAD_ARGUMENTS"})
-  void atLevelSixAMultiHasAtMostTenThousandOperations(int count, ErrorCode error) {
-    gateway.useLevel(6);
-    Client client = gateway.connect();
-
-    client.call(Opcode.MULTI_READ, multiOf(Collections.nCopies(count, "/"), LargeMultisTest::getData));
-
-    assertThat(client.lastError()).isEqualTo(error.number());
-    assertThat(gateway.refusals).hasSize(error == ErrorCode.OK ? 0 : 1).allMatch(each -> each.reason().contains("upgrade"));
   }
 
   @Test

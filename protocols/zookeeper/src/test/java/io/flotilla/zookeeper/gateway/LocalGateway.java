@@ -32,7 +32,7 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 
-/** The gateway's classes and a tree, which run in the test's thread. Both begin at the highest level. */
+/** The gateway's classes and a tree, which run in the test's thread. */
 final class LocalGateway implements TreeCalls, RequestListener {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final int MAX_SESSIONS = 100;
@@ -46,13 +46,8 @@ final class LocalGateway implements TreeCalls, RequestListener {
   final List<Refusal> refusals = new ArrayList<>();
   long nanos;
   Instant now = Instant.parse("2026-03-04T05:06:07Z");
-  int nodeLevel = Level.HIGHEST;
-  boolean isLeaderOld;
   boolean isFull;
   ClientSocket.SaslStep saslStep = new ClientSocket.SaslStep.Failed("", RefusalCauses.SASL_IS_OFF);
-  /** Runs when the tree has refused a command because of its level. */
-  Consumer<TreeCommand> afterRefusal = _ -> {};
-  Runnable duringPause = () -> {};
 
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final List<Connection> connections = new ArrayList<>();
@@ -65,15 +60,9 @@ final class LocalGateway implements TreeCalls, RequestListener {
   LocalGateway(boolean requiresAuthentication) {
     var settings = new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, MAX_SESSIONS,
         new Allowance.Fixed(MAX_WATCHES), List.of(), requiresAuthentication, false, false, true);
-    context = new GatewayContext(settings, this, () -> nodeLevel, () -> nanos, () -> now, new Random(1), (_, _) -> {}, this,
+    context = new GatewayContext(settings, this, () -> nanos, () -> now, new Random(1), (_, _) -> {}, this,
         new Throttle(false, RaftClock.system(), tasks::add, (_, _, _) -> {}), tasks::add);
     machine.useLevel(Level.HIGHEST);
-  }
-
-  /** Sets the level of the node and of the tree. */
-  void useLevel(int level) {
-    nodeLevel = level;
-    machine.useLevel(level);
   }
 
   @Override
@@ -94,7 +83,6 @@ final class LocalGateway implements TreeCalls, RequestListener {
         return;
       }
       Optional<byte[]> refusal = machine.commandCheck().refusalOf(TreeCommand.CODEC.encode(command));
-      refusal.ifPresent(_ -> afterRefusal.accept(command));
       handler.accept(outcomeOf(refusal.orElseGet(() -> apply(command))));
     });
   }
@@ -103,18 +91,10 @@ final class LocalGateway implements TreeCalls, RequestListener {
     return machine.apply(++index, 0, TreeCommand.CODEC.encode(command));
   }
 
-  /** An older program cannot decode the name of a new query. */
   @Override
   public void ask(TreeQuery query, Kind kind, Duration limit, Consumer<TreeOutcome> handler) {
-    byte[] bytes = isLeaderOld && query instanceof TreeQuery.ReadPiece ? new byte[] {1, 'X'} : TreeQuery.CODEC.encode(query);
+    byte[] bytes = TreeQuery.CODEC.encode(query);
     tasks.add(() -> handler.accept(machine.query(bytes).map(LocalGateway::outcomeOf).orElseGet(TreeOutcome.Unknown::new)));
-  }
-
-  @Override
-  public void after(Duration pause, Runnable handler) {
-    nanos += pause.toNanos();
-    duringPause.run();
-    tasks.add(handler);
   }
 
   private static TreeOutcome outcomeOf(byte[] reply) {

@@ -33,7 +33,7 @@ class SubtreeImportsTest {
 
   @BeforeEach
   void createParent() {
-    tree.machine.useLevel(BeginSubtreeImport.LEVEL);
+    tree.machine.useLevel(7);
     session = tree.open();
     tree.write(session, createZnode("/apps", 0), createZnode("/ephemeral", 1), createZnode("/container", 4));
   }
@@ -130,7 +130,7 @@ class SubtreeImportsTest {
       assertThat(tree.apply(steps.get(done - 1))).isInstanceOf(ImportState.class);
       byte[] before = tree.snapshot();
       tree = tree.restored();
-      tree.machine.useLevel(BeginSubtreeImport.LEVEL);
+      tree.machine.useLevel(7);
 
       steps.subList(0, done).forEach(tree::apply);
       assertThat(tree.snapshot()).isEqualTo(before);

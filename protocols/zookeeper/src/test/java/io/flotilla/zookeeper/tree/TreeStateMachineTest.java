@@ -64,7 +64,7 @@ class TreeStateMachineTest {
 
   @Test
   void aMixedBatchEndsBeforeTheReadThatDoesNotFitAndKeepsItsAnswersInASnapshot() throws IOException {
-    tree.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    tree.machine.useLevel(5);
     Run.Operation read = operation(Opcode.GET_DATA, Bodies.of(new GetDataRequest("/a", true)));
     TreeCommand mixed = new TreeCommand.WriteAndRead(
         tree.nextWrite(session, createZnode("/a", PERSISTENT), read, setData("/a", 500), read, read, delete("/a")), 1_000);
@@ -75,14 +75,14 @@ class TreeStateMachineTest {
     assertThat(reply.answers().getLast()).usingRecursiveComparison().isEqualTo(tree.read(session, read).getFirst());
     tree.write(tree.open(), setData("/a", 1));
     TreeDriver restored = tree.restored();
-    restored.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    restored.machine.useLevel(5);
     assertThat(restored.apply(mixed)).usingRecursiveComparison().isEqualTo(reply);
     assertThat(restored.snapshot()).isEqualTo(tree.snapshot());
   }
 
   @Test
   void onlyAMixedBatchAnswersReadsAndOnlySimpleOnes() {
-    tree.machine.useLevel(TreeCommand.WriteAndRead.LEVEL);
+    tree.machine.useLevel(5);
     byte[] root = Bodies.of(new GetDataRequest("/", false));
     assertThat(tree.write(session, operation(Opcode.GET_DATA, root))).containsExactly(ErrorCode.MARSHALLING_ERROR);
 
@@ -117,11 +117,11 @@ class TreeStateMachineTest {
   @Test
   void aLateOpenGetsANewIdAlsoFromARestoredReplica() throws IOException {
     TreeCommand open = new TreeCommand.OpenAt(new TreeCommand.Open(login(2), 9), 1_000_000);
-    tree.machine.useLevel(TreeCommand.OpenAt.LEVEL);
+    tree.machine.useLevel(7);
     Attachment first = ((TreeReply.Attached) tree.apply(open)).attachment();
     tree.apply(new TreeCommand.Close(first));
     TreeDriver restored = tree.restored();
-    restored.machine.useLevel(TreeCommand.OpenAt.LEVEL);
+    restored.machine.useLevel(7);
 
     assertThat(first.sessionId()).isEqualTo(1_000_000);
     assertThat(((TreeReply.Attached) restored.apply(open)).attachment().sessionId()).isEqualTo(1_000_001);

@@ -3,7 +3,7 @@ package io.flotilla.simulation.cluster;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.raft.actor.RaftClientProtocol.Request;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.machine.LevelProtocol;
 import io.flotilla.simulation.world.LeaseReads;
 import io.flotilla.simulation.world.Node;
@@ -33,7 +33,7 @@ record BackgroundReader(Node machine, int incarnation, NodeContext node, RandomG
 
   private void maybeRead() {
     List<String> groups = List.copyOf(node.directory().latest().members().keySet());
-    if (!groups.isEmpty() && node.folderLevel() >= Request.IndexedRead.LEVEL) {
+    if (!groups.isEmpty() && node.folderLevel() >= Level.FLOOR) {
       Kind kind = LeaseReads.areDue(machine.world()) ? Kind.LEASE_QUERY : Kind.QUERY;
       String group = groups.get(random.nextInt(groups.size()));
       var _ = node.groups().send(new GroupRequest(group, kind, LevelProtocol.query(), LIMIT, false));

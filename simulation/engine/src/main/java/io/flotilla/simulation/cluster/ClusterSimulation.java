@@ -207,7 +207,7 @@ public final class ClusterSimulation {
       world.event("%s refuses its data folder", machine);
       return;
     }
-    laws.levels().onStarted(program.id(), folder);
+    laws.levels().onStarted(program, folder);
     KvSettings kv = KvSettings.from(config);
     NodeCore.Settings settings = settingsOf(machine, program, kv);
     SimulatedPlatform platform = new SimulatedPlatform(machine, program, folder, machines, laws);

@@ -3,7 +3,6 @@ package io.flotilla.simulation.cluster;
 import io.flotilla.cluster.check.CheckReply;
 import io.flotilla.cluster.check.CheckVerdict.Outcome;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.raft.machine.CheckEntry;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.FinalChecks;
 import io.flotilla.simulation.world.Node;
@@ -24,9 +23,6 @@ record FinalCheck(World world, ClusterSimulation cluster, List<Node> nodes) {
     boolean _ = world.kernel().until(() -> nodes.stream().allMatch(Node::isUp), LONGEST_FAULT);
     world.network().heal();
     nodes.stream().filter(node -> !node.isUp()).forEach(Node::start);
-    if (cluster.levels().of(Registry.META) < CheckEntry.LEVEL) { // Faults can keep a new cluster from raising its level.
-      cluster.expectDone(LIMIT, () -> cluster.upgrades(door()).finish());
-    }
     cluster.registry().groups().keySet().forEach(this::expectEqual);
   }
 

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param id the node's id in its configuration
  * @param contacts the machines that its configuration names in addition to the founders
- * @param highestLevel a program of level 1 has no gate, no upgrader and no levels in its groups
+ * @param highestLevel an older program runs today's code, but raises its cluster only to this level, and serves at it. That of level 1
+ *     has no gate, no upgrader and no levels in its groups
  */
 public record Installation(String id, List<String> contacts, int highestLevel) {
   /** Today's program, with the machine's name as its id. */

@@ -33,6 +33,10 @@ public final class LevelWatch {
   private final Map<String, List<FolderLevel>> folders = new HashMap<>();
   /** By the number of a move, the level of the former group when the move began. */
   private final Map<Long, Integer> moves = new HashMap<>();
+  /** By the id of a group, its first log. */
+  private final Map<String, String> firstLogs = new HashMap<>();
+  /** The lowest level at which a program of this cluster has served. */
+  private int floor = Level.FLOOR;
 
   LevelWatch(World world, RegistryWatch registry) {
     this.world = world;
@@ -47,12 +51,14 @@ public final class LevelWatch {
 
   /** For a copy of a cluster, whose groups and folders begin at the original's levels. */
   void continueFrom(LevelWatch original) {
+    floor = original.floor;
     levels.putAll(original.levels);
     original.folders.forEach((node, all) -> folders.put(node, new ArrayList<>(all)));
   }
 
-  void onStarted(String node, FolderLevel folder) {
-    folders.computeIfAbsent(node, _ -> new ArrayList<>()).add(folder);
+  void onStarted(Installation program, FolderLevel folder) {
+    floor = Math.min(floor, program.highestLevel());
+    folders.computeIfAbsent(program.id(), _ -> new ArrayList<>()).add(folder);
   }
 
   /** Observes the machine of a replica, with its levels if the program has any. {@code key} names the group's log. */
@@ -63,6 +69,8 @@ public final class LevelWatch {
       levels.putIfAbsent(key, firstLevel);
       raisedAt.put(key, 0L);
     }
+    // A request for the former group with this id may still be in progress.
+    boolean hasPredecessor = !firstLogs.computeIfAbsent(groupId, _ -> key).equals(key);
     return new ForwardingMachine(machine) {
       private int level = firstLevel;
 
@@ -73,6 +81,7 @@ public final class LevelWatch {
         boolean isAfterRaise = index > raisedAt.getOrDefault(key, Long.MAX_VALUE);
         world.check((level > Level.FIRST) == isAfterRaise, LAW,
             "%s applies entry %d of %s at level %d, but the group was raised at entry %s", program.id(), index, key, level, raisedAt.get(key));
+        world.check(isRaise || level >= floor || groupId.equals(Registry.META) || hasPredecessor, LAW, "%s gets a command at level %d", key, level);
         byte[] reply = super.apply(index, timeMillis, command);
         if (isRaise && !CheckEntry.isCommand(command)) {
           onLevel(index, LevelProtocol.levelIn(reply));

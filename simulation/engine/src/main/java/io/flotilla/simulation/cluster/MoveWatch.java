@@ -22,6 +22,7 @@ import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.raft.machine.ForwardingMachine;
+import io.flotilla.raft.machine.LevelProtocol;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ public final class MoveWatch {
       @Override
       public Optional<byte[]> query(byte[] query) {
         Optional<byte[]> result = super.query(query);
-        if (KvQuery.CODEC.decodeTrusted(query) instanceof KvRequest.Get(var key, _)) {
+        if (!LevelProtocol.isTagged(query) && KvQuery.CODEC.decodeTrusted(query) instanceof KvRequest.Get(var key, _)) {
           checkAnswer(key, phaseOf(key), KvResult.CODEC.decodeTrusted(result.orElseThrow()));
         }
         return result;

@@ -196,6 +196,11 @@ final class SimulatedPlatform implements Platform {
   }
 
   @Override
+  public int highestLevel() {
+    return program.highestLevel();
+  }
+
+  @Override
   public ReplicaSpec specify(ReplicaParts replica) {
     PeerId self = replica.self();
     GroupWatch watch = laws.watchOf(replica);

@@ -35,7 +35,7 @@ public final class ClusterScenarios {
         new Scenario("CL6", "DeletedGroup", DeletedGroup::play),
         new Scenario("CL7", "LostLog", RevertedDisks::lostLog),
         new Scenario("CL8", "NeededFollower", RevertedDisks::neededFollower),
-        new Scenario("CL9", "BeforeTheUpgrade", RevertedDisks::beforeTheUpgrade),
+        new Scenario("CL9", "LostLogBelowTheFloor", RevertedDisks::belowTheFloor),
         new Scenario("CL10", "ContradictedLog", RevertedDisks::contradictedLog),
         new Scenario("CL11", "RepairWithoutMajority", RevertedDisks::repairWithoutMajority));
   }

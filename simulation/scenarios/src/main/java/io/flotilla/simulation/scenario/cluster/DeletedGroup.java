@@ -10,6 +10,7 @@ import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -73,9 +74,11 @@ final class DeletedGroup {
     CompletionStage<AdminReply> deletion = deleteWhileN3Crashes();
     retired.remove("n3");
     world.node("n3").start();
+    world.nodes().forEach(node -> node.pause(Upgrader.NAME));
     world.kernel().await(deletion);
     await("the second group", () -> group().filter(GroupEntry::settled).isPresent());
     former.replicas().keySet().forEach(node -> expectErased(former, node));
+    expectCommandsToWaitForTheRaise();
 
     long generation = group().orElseThrow().generation();
     world.kernel().await(cluster.groups(CLIENT).send(lateCommand));
@@ -85,6 +88,12 @@ final class DeletedGroup {
     require(group().map(GroupEntry::generation).equals(Optional.of(generation)), LateRequests.LAW, "a late deletion gets %s", late);
     int count = count(0);
     require(count == 1, LAW, "the new group counts %d after its first command", count);
+  }
+
+  private void expectCommandsToWaitForTheRaise() {
+    Result early = world.kernel().await(services.get(CLIENT).client(NAME).propose(TallyMachine.command(0, 0), Duration.ofSeconds(5)));
+    require(early instanceof Result.NotApplied, "Levels", "before the raise of the new group, a command gets %s", early);
+    world.nodes().forEach(Node::resume);
   }
 
   private boolean isOnThreeNodes(GroupEntry group) {
@@ -99,7 +108,7 @@ final class DeletedGroup {
       return new CompletableFuture<>();
     };
     NodeContext node = contexts.get(CLIENT);
-    var _ = new MachineClient(NAME, holding, node.directory(), new UUID(0, 1), new MachineClient.Guards(node::folderLevel, Long.MAX_VALUE))
+    var _ = new MachineClient(NAME, holding, node.directory(), new UUID(0, 1), OptionalLong.of(Long.MAX_VALUE))
         .propose(TallyMachine.command(100, 0), LIMIT);
     return held.getFirst();
   }

@@ -39,7 +39,8 @@ public final class IdentityScenarios {
    * that run are no majority, so they must not acknowledge a write.
    *
    * @param foreignLevel the highest level of the earlier cluster's program
-   * @param level the highest level of the program that founds the second cluster. Its nodes then get today's program
+   * @param level the highest level of the program that founds the second cluster. Its nodes then get today's program, but cannot
+   *     raise the level without n3
    */
   private static void wrongFolder(World world, int foreignLevel, int level) {
     ClusterSimulation earlier = ClusterSimulation.of(world, 3, 0);
@@ -52,11 +53,14 @@ public final class IdentityScenarios {
 
     ClusterSimulation cluster = earlier.foreign("n1", "n2", "n3");
     start(world, cluster, level);
+    write(cluster, "n1", "before");
     world.advance(SEVERAL_ROUNDS);
     world.nodes().forEach(Node::crash);
-    start(world, cluster, Level.HIGHEST);
-    write(cluster, "n1", "before");
-    n3.crash();
+    Runnable putOwnFolderBack = n3.disk().takeOut();
+    for (String node : List.of("n1", "n2")) {
+      cluster.install(node, Installation.of(node));
+      world.node(node).start();
+    }
     world.advance(SEVERAL_ROUNDS);
     putEarlierFolderBack.run();
     earlier.install("n3", Installation.of("n3").withHighestLevel(foreignLevel));
@@ -69,6 +73,10 @@ public final class IdentityScenarios {
     KvReply reply = world.kernel().await(cluster.client("n1").put("unsafe", new byte[1]));
     require(!(reply instanceof KvReply.Written), LAW, "n1 and a foreign node have acknowledged a write");
     world.node("n2").start();
+    n3.crash();
+    putOwnFolderBack.run();
+    cluster.install("n3", Installation.of("n3"));
+    n3.start();
     cluster.expectAllWrites("n2", LIMIT);
   }
 

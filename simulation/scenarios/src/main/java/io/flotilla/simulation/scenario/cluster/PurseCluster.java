@@ -2,12 +2,10 @@ package io.flotilla.simulation.scenario.cluster;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.World;
@@ -43,20 +41,13 @@ final class PurseCluster {
   private Set<String> retired = Set.of();
 
   /** Starts all nodes but n4, with version 1, and puts 50 into the purse. */
-  PurseCluster(World world, int level) {
+  PurseCluster(World world) {
     this.world = world;
     founders = List.of("n1", "n2", world.idOf(3));
     cluster = ClusterSimulation.of(world, 3, 2).with(this::newService)
         .config("flotilla { cluster.balance = off, raft { snapshot-after-entries = 8, retain-log-size = 0, log-cache-size = 0 } }");
-    if (level < Level.HIGHEST) {
-      world.nodes().forEach(node -> node.disk().folderLevel(level).raiseTo(level));
-    }
     founders.forEach(node -> world.node(node).start());
-    if (level < Level.HIGHEST) {
-      cluster.put("n1", "key", "value");
-      world.kernel().await(new LevelClient(cluster.groups("n1")).raise(Registry.META, level));
-    }
-    await("the group", () -> cluster.registry().groups().containsKey(GROUP) && cluster.levels().of(GROUP) == level);
+    await("the group", () -> cluster.registry().groups().containsKey(GROUP) && cluster.levels().of(GROUP) == Level.HIGHEST);
     world.node(CLIENT).start();
     await("the client's view", () -> cluster.view(CLIENT).members().containsKey(GROUP));
     place(founders, List.of());

@@ -68,7 +68,7 @@ final class RecoveryStory {
     survivors = ids.subList(nodes / 2, nodes);
     world.nodes().forEach(Node::start);
     store = new ShardStory(world, cluster, door(), 2, 1);
-    store.expect(() -> ALL_GROUPS.stream().allMatch(group -> cluster.levels().of(group) > Level.FIRST), "the cluster is not raised");
+    store.expect(() -> ALL_GROUPS.stream().allMatch(group -> cluster.levels().of(group) == Level.HIGHEST), "the cluster is not raised");
     store.executeAll(Stream.of(new RegistryCommand.MoveShard(store.shards().shards().getLast().id(), "g2", true)));
     store.expect(() -> !store.isMoving(), "the first move does not end");
   }

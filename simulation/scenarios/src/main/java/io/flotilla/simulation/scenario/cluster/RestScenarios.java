@@ -38,7 +38,7 @@ public final class RestScenarios {
 
   /** Heartbeats would take 80 messages a second for each group. */
   private static void rest(ShardStory story) {
-    story.expect(() -> story.cluster().registry().groups().keySet().stream().allMatch(id -> story.cluster().levels().of(id) > Level.FIRST),
+    story.expect(() -> story.cluster().registry().groups().keySet().stream().allMatch(id -> story.cluster().levels().of(id) == Level.HIGHEST),
         "the cluster is not raised");
     story.advance(1000);
     List<ClusterAdmin.GroupView> before = groups(story, "n1");

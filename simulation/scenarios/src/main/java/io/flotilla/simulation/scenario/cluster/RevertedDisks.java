@@ -7,6 +7,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.world.Disk;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -26,24 +27,19 @@ final class RevertedDisks {
   private final ClusterSimulation cluster;
 
   /** n1 leads both groups. n4 is not started. */
-  private RevertedDisks(World world, boolean isUpgraded) {
+  private RevertedDisks(World world, int level) {
     this.world = world;
     cluster = ClusterSimulation.of(world, 3, 1).config("flotilla.cluster { balance = off, repair-after = 30 s }");
-    if (!isUpgraded) {
-      List.of("n1", "n2", "n3").forEach(node -> world.node(node).disk().folderLevel(Level.FIRST));
-    }
+    List.of("n1", "n2", "n3", "n4").forEach(node -> cluster.install(node, Installation.of(node).withHighestLevel(level)));
     start("n1", "n2", "n3");
     cluster.put("n1", "a", "old");
-    if (isUpgraded) {
-      cluster.expectDone(LIMIT, cluster.upgrades("n1")::finish);
-    }
     GROUPS.forEach(group -> lead(group, "n1"));
     world.advance(Duration.ofSeconds(2));
     cluster.suspendLawsOfRaft();
   }
 
   static void lostLog(World world) {
-    RevertedDisks story = new RevertedDisks(world, true);
+    RevertedDisks story = new RevertedDisks(world, Level.HIGHEST);
     story.revertAfterWrites("n2");
     GROUPS.forEach(group -> story.expectQuarantine(group, "n2", "has lost its log"));
     story.crash("n2");
@@ -59,7 +55,7 @@ final class RevertedDisks {
 
   /** Either n3 is reverted too, or it is down. */
   static void neededFollower(World world) {
-    RevertedDisks story = new RevertedDisks(world, true);
+    RevertedDisks story = new RevertedDisks(world, Level.HIGHEST);
     story.revertAfterWrites("n2", "n3");
     if (world.newRandom().nextBoolean()) {
       story.crash("n3");
@@ -70,19 +66,17 @@ final class RevertedDisks {
     story.cluster.expectAllWrites("n2", LIMIT);
   }
 
-  static void beforeTheUpgrade(World world) {
-    RevertedDisks story = new RevertedDisks(world, false);
+  /** Below the floor, no node asks another one for a quarantine. */
+  static void belowTheFloor(World world) {
+    RevertedDisks story = new RevertedDisks(world, Level.FLOOR - 1);
     story.revertAfterWrites("n2");
     world.advance(TO_NOTICE);
     require(story.reasonsOf("n2").isEmpty(), LAW, "n2 has not got its log again: %s", story.reasonsOf("n2"));
-    story.loseWritesThatOnlyN1Keeps();
-    world.advance(TO_NOTICE);
-    story.expectRefusal("n1", "n1", "only from level 5");
-    story.expectRefusal("n2", "n1", "g1 has stopped");
+    story.cluster.expectAllWrites("n2", LIMIT);
   }
 
   static void contradictedLog(World world) {
-    RevertedDisks story = new RevertedDisks(world, true);
+    RevertedDisks story = new RevertedDisks(world, Level.HIGHEST);
     story.loseWritesThatOnlyN1Keeps();
     story.expectQuarantine(GROUP, "n1", "contradicts its committed entry");
     story.cluster.expectAllWrites("n1", LIMIT);
@@ -93,7 +87,7 @@ final class RevertedDisks {
 
   /** Only g1 loses its majority, because n4 has taken the place of n3 there. */
   static void repairWithoutMajority(World world) {
-    RevertedDisks story = new RevertedDisks(world, true);
+    RevertedDisks story = new RevertedDisks(world, Level.HIGHEST);
     story.start("n4");
     story.cluster.expectDone(LIMIT,
         () -> story.cluster.admin("n1").changeMembers(GROUP, new TreeSet<>(List.of("n1", "n2", "n4")), new TreeSet<>()));

@@ -6,15 +6,11 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.admin.StopCheck;
 import io.flotilla.cluster.admin.StopPermit;
-import io.flotilla.cluster.health.HealthProtocol;
 import io.flotilla.cluster.health.StopNotice;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.ShardMap;
-import io.flotilla.cluster.upgrade.Upgrader;
-import io.flotilla.codec.Level;
 import io.flotilla.kv.KvReply;
 import io.flotilla.simulation.cluster.ClusterSimulation;
-import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.Node;
@@ -53,41 +49,35 @@ public final class RolloutScenarios {
   private final List<Node> members;
   private final String door;
 
-  private RolloutScenarios(World world, int voters, int level) {
+  private RolloutScenarios(World world, int voters) {
     this.world = world;
     cluster = ClusterSimulation.of(world, voters, 1)
         .config("flotilla.cluster { balance = off, repair-after = 1 d, replication-factor = %d }".formatted(voters));
     members = new ArrayList<>(world.nodes().stream().limit(voters).toList());
     door = world.idOf(voters + 1);
-    for (Node node : world.nodes()) {
-      cluster.install(node.id(), Installation.of(node.id()).withHighestLevel(level));
-      node.start();
-    }
+    world.nodes().forEach(Node::start);
     cluster.put(door, "first", "value");
     world.advance(PAUSE);
-    // Only a cluster that today's program has bootstrapped raises its own level.
-    world.nodes().forEach(node -> node.deliver(Upgrader.NAME, new Upgrader.RaiseFolder(level, world.ref("raiser-" + node, _ -> { }))));
     cluster.expectDone(LIMIT, () -> cluster.placement(door).drain(door, RegistryChanges.WAIT));
   }
 
   public static List<Scenario> all() {
     return List.of(
-        of("RO1", "RolloutOfThreeNodes", 3, Level.HIGHEST),
-        of("RO2", "RolloutBeforeTheUpgrade", 3, HealthProtocol.LEVEL_OF_STOPPING - 1),
-        of("RO3", "RolloutOfFiveNodes", 5, Level.HIGHEST),
-        of("RO4", "RolloutWithAWitness", 3, Level.HIGHEST).withWitnesses(3));
+        of("RO1", "RolloutOfThreeNodes", 3),
+        of("RO3", "RolloutOfFiveNodes", 5),
+        of("RO4", "RolloutWithAWitness", 3).withWitnesses(3));
   }
 
-  private static Scenario of(String id, String title, int voters, int level) {
-    return new Scenario(id, title, world -> new RolloutScenarios(world, voters, level).play(level));
+  private static Scenario of(String id, String title, int voters) {
+    return new Scenario(id, title, world -> new RolloutScenarios(world, voters).play());
   }
 
-  private void play(int level) {
+  private void play() {
     for (List<Fault> faults : FAULTS) {
       playRound(faults, this::askInTurn);
       playRound(faults, this::askAtOnce);
     }
-    abandonReservation(level);
+    abandonReservation();
     cluster.expectAllWrites(door, LIMIT);
   }
 
@@ -144,12 +134,12 @@ public final class RolloutScenarios {
   }
 
   /** An operator gets a permission, and then stops nothing. */
-  private void abandonReservation(int level) {
+  private void abandonReservation() {
     Node reserved = members.getFirst();
     require(world.kernel().await(permitOf(reserved).request()).orElseThrow().isEmpty(), "Progress", "%s gets no permission", reserved);
     require(!mayStop(members.getLast()), LAW, "%s may stop, although %s has a permission", members.getLast(), reserved);
     boolean isSilent = checkAt(door).find(reserved.id()).orElseThrow().state().equals("unreachable");
-    require(isSilent == (level < HealthProtocol.LEVEL_OF_STOPPING), "Levels", "at level %d, a stopping node is silent: %s", level, isSilent);
+    require(!isSilent, LAW, "%s is stopping, and counts as unreachable", reserved);
     world.advance(StopNotice.RESERVATION);
     require(mayStop(members.getLast()), "Progress", "the permission of %s does not expire", reserved);
   }

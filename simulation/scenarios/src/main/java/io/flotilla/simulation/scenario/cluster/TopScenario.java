@@ -6,7 +6,6 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.top.Ranking;
 import io.flotilla.cluster.top.Ranking.Measure;
-import io.flotilla.cluster.top.TopProtocol;
 import io.flotilla.cluster.top.TopSurvey;
 import io.flotilla.codec.Level;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -39,17 +38,15 @@ final class TopScenario {
 
   void play() {
     cluster.with(this::serve);
-    NODES.forEach(node -> start(node, TopProtocol.LEVEL - 1));
+    NODES.forEach(node -> start(node, Level.FLOOR - 1));
     cluster.put("n1", "key", "old");
-    for (String node : NODES) {
-      world.node(node).crash();
-      start(node, Level.HIGHEST);
-      cluster.put(node, "key", node);
-    }
+    upgrade("n1");
+    world.advance(Duration.ofSeconds(5));
     reportRequests();
     expect("only-n1 3, silent [], unasked [n2, n3]");
 
-    cluster.expectDone(LIMIT, () -> cluster.upgrades("n1").finish());
+    upgrade("n2");
+    upgrade("n3");
     world.advance(Duration.ofMinutes(1));
     reportRequests();
     expect("spread 6, silent [], unasked []");
@@ -67,6 +64,11 @@ final class TopScenario {
     TopSurvey.serve(node);
     contexts.put(node.self().id(), node);
     return new Service() { };
+  }
+
+  private void upgrade(String node) {
+    world.node(node).crash();
+    start(node, Level.HIGHEST);
   }
 
   private void start(String node, int highestLevel) {

@@ -37,7 +37,9 @@ public final class UpgradeScenarios {
   /** A replica takes a snapshot only once its log is as large as its state. */
   private static final String FILLER = "x".repeat(8_000);
   private static final int WRITES = 12;
-  private static final int SECOND_LEVEL = 2;
+  /** The first releases send only the inner command. */
+  private static final RegistryCommand.JoinNode OLD_JOIN =
+      new RegistryCommand.JoinNode(new RegistryCommand.RegisterNode("n4", "127.0.0.1", 7004, Optional.empty(), "", "old"), Level.FLOOR);
   private static final String LAW = "Levels";
 
   private UpgradeScenarios() {}
@@ -51,7 +53,9 @@ public final class UpgradeScenarios {
         new Scenario("UP5", "NewGroupBeforeFinish", UpgradeScenarios::newGroupBeforeFinish),
         new Scenario("UP6", "NewcomerLeadsNewCluster", UpgradeScenarios::newcomerLeads),
         new Scenario("UP7", "FollowerCommitsARaise", world -> new OfferedRaiseScenario(world).play()),
-        new Scenario("UP8", "TopNamesMissingNodes", world -> new TopScenario(world).play()));
+        new Scenario("UP8", "TopNamesMissingNodes", world -> new TopScenario(world).play()),
+        new Scenario("UP9", "RaiseToTheFloor", world -> new FloorScenarios(world).raise()),
+        new Scenario("UP10", "RollingUpgradeBelowTheFloor", world -> new FloorScenarios(world).refuseRollingUpgrade()));
   }
 
   /** The nodes get the new program one by one, and one goes back and forth. After {@code finish}, no old program takes part. */
@@ -62,8 +66,8 @@ public final class UpgradeScenarios {
     expectConflict(world, cluster, "n3 runs an older version");
     restart(world, cluster, "n3", Level.HIGHEST);
     world.advance(Duration.ofSeconds(5));
-    require(cluster.levels().of(Registry.META) == Level.FIRST, LAW, "the level has risen without the operator");
-    restart(world, cluster, "n2", Level.FIRST);
+    require(cluster.levels().of(Registry.META) == Level.FLOOR, LAW, "the level has risen without the operator");
+    restart(world, cluster, "n2", Level.FLOOR);
     cluster.expectAllWrites("n2", LIMIT);
     world.node("n2").crash();
     expectConflict(world, cluster, "n2 does not respond");
@@ -73,7 +77,9 @@ public final class UpgradeScenarios {
     cluster.expectDone(LIMIT, () -> cluster.upgrades("n1").finish());
     expectAllRaised(world, cluster);
     restart(world, cluster, "n3", Level.HIGHEST);
-    require(world.kernel().await(registerOld(cluster, "n1")).orElseThrow() instanceof RegistryReply.Refused, LAW, "an old node has joined");
+    for (RegistryCommand join : List.of(OLD_JOIN, OLD_JOIN.node())) {
+      require(execute(world, cluster, join) instanceof RegistryReply.Refused, LAW, "an old node has joined with %s", join);
+    }
     world.node("n4").start();
     require(world.kernel().until(() -> cluster.registry().nodes().containsKey("n4"), LIMIT), "Progress", "n4 does not join");
     cluster.expectAllWrites("n4", LIMIT);
@@ -83,13 +89,17 @@ public final class UpgradeScenarios {
   private static void oldNodeJoins(World world) {
     ClusterSimulation cluster = startOld(world, 1);
     THREE.forEach(node -> restart(world, cluster, node, Level.HIGHEST));
+    // n4 has raised its folder, as before each registration, and has stopped since. Only its command is still in the network.
+    world.node("n4").disk().folderLevel(Level.FLOOR).raiseTo(Level.FLOOR);
+    world.node("n4").start();
+    world.node("n4").crash();
     Delay slow = Delay.millis(150, 200);
     world.network().setConditions(world.node("n3"), world.node("n1"), new LinkConditions(slow, slow, 0, 0, 0, 0));
     cluster.expectDone(LIMIT, () -> cluster.admin("n1").transferLeadership(Registry.META, "n1"));
     CompletionStage<AdminReply> finish = cluster.upgrades("n1").finish();
     FolderLevel folder = world.node("n1").disk().folderLevel(Level.HIGHEST);
-    require(world.kernel().until(() -> folder.level() > Level.FIRST, LIMIT), "Progress", "no folder is raised");
-    world.kernel().await(registerOld(cluster, "n1"));
+    require(world.kernel().until(() -> folder.level() > Level.FLOOR, LIMIT), "Progress", "no folder is raised");
+    execute(world, cluster, OLD_JOIN);
 
     AdminReply reply = world.kernel().await(finish);
     require(reply instanceof AdminReply.Conflict(var detail) && detail.contains("n4"), LAW, "finish has ignored n4: %s", reply);
@@ -135,25 +145,25 @@ public final class UpgradeScenarios {
     cluster.expectAllWrites("n2", LIMIT);
   }
 
-  /** A cluster of level 2 gets a group before {@code finish}. That group is then down during {@code finish}. */
+  /** A cluster gets a group before {@code finish}, and one while that is interrupted. Both are then down during {@code finish}. */
   private static void newGroupBeforeFinish(World world) {
     ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0).config("flotilla.cluster.balance = off");
     for (Node node : world.nodes()) {
-      node.disk().folderLevel(SECOND_LEVEL).raiseTo(SECOND_LEVEL);
+      node.disk().folderLevel(Level.FLOOR);
       node.start();
     }
     write(cluster, "n1", "first");
-    LevelClient levels = new LevelClient(cluster.groups("n1"));
-    world.kernel().await(levels.raise(Registry.META, SECOND_LEVEL));
     cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g2", new TreeSet<>(List.of("n3"))));
-    expectLevel(world, cluster, SECOND_LEVEL);
+    expectLevel(world, cluster, Level.FLOOR);
 
     cluster.expectDone(LIMIT, () -> cluster.admin("n1").transferLeadership(Registry.META, "n1"));
     world.advance(Duration.ofSeconds(5));
-    world.nodes().forEach(node -> node.disk().folderLevel(SECOND_LEVEL).raiseTo(Level.HIGHEST));
+    world.nodes().forEach(node -> node.disk().folderLevel(Level.FLOOR).raiseTo(Level.HIGHEST));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g3", new TreeSet<>(List.of("n3"))));
+    expectLevel(world, cluster, Level.FLOOR);
     world.advance(Duration.ofSeconds(5));
     world.node("n3").crash();
-    world.kernel().await(levels.raise(Registry.META, Level.HIGHEST));
+    world.kernel().await(new LevelClient(cluster.groups("n1")).raise(Registry.META, Level.HIGHEST));
     world.node("n3").start();
     expectAllRaised(world, cluster);
     cluster.expectAllWrites("n2", LIMIT);
@@ -174,7 +184,7 @@ public final class UpgradeScenarios {
   private static ClusterSimulation startOld(World world, int spares) {
     ClusterSimulation cluster = ClusterSimulation.of(world, THREE.size(), spares, 2).config(MANY_SNAPSHOTS);
     for (String node : THREE) {
-      cluster.install(node, Installation.of(node).withHighestLevel(Level.FIRST));
+      cluster.install(node, Installation.of(node).withHighestLevel(Level.FLOOR));
       world.node(node).start();
     }
     write(cluster, "n1", "old");
@@ -201,17 +211,15 @@ public final class UpgradeScenarios {
     });
   }
 
-  /** Registers n4 as a program of level 1 does. */
-  private static CompletionStage<Optional<RegistryReply>> registerOld(ClusterSimulation cluster, String through) {
-    return new RegistryClient(cluster.groups(through))
-        .execute(new RegistryCommand.RegisterNode("n4", "127.0.0.1", 7004, Optional.empty(), "", "old"), LIMIT);
+  private static RegistryReply execute(World world, ClusterSimulation cluster, RegistryCommand command) {
+    return world.kernel().await(new RegistryClient(cluster.groups("n1")).execute(command, LIMIT)).orElseThrow();
   }
 
   private static void expectConflict(World world, ClusterSimulation cluster, String reason) {
     AdminReply reply = world.kernel().await(cluster.upgrades("n1").finish());
     require(reply instanceof AdminReply.Conflict(var detail) && detail.contains(reason), LAW, "expected '%s': %s", reason, reply);
     int level = world.node("n1").disk().folderLevel(Level.HIGHEST).level();
-    require(level == Level.FIRST, LAW, "finish was refused, but n1 can no longer go back");
+    require(level == Level.FLOOR, LAW, "finish was refused, but n1 can no longer go back");
   }
 
   private static void expectAllRaised(World world, ClusterSimulation cluster) {

@@ -14,7 +14,6 @@ import io.flotilla.cluster.check.LastChecksClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.machines.MachinePart;
 import io.flotilla.cluster.node.BackupPart;
-import io.flotilla.codec.Level;
 import io.flotilla.raft.machine.UnknownEntryException;
 import io.flotilla.simulation.scenario.DutyCrash;
 import io.flotilla.simulation.scenario.Scenario;
@@ -30,26 +29,24 @@ import java.util.UUID;
 final class VersionScenarios {
   private static final String CHECK = "Checked machine";
   private static final UUID ID = new UUID(0, 1);
-  private static final int LEVEL_WITHOUT_VERSIONS = 4;
 
   private final World world;
   private final PurseCluster purse;
 
-  private VersionScenarios(World world, int level) {
+  private VersionScenarios(World world) {
     this.world = world;
-    this.purse = new PurseCluster(world, level);
+    this.purse = new PurseCluster(world);
   }
 
   static List<Scenario> all() {
     return List.of(
-        new Scenario("UM7", "RollingUpgradeOfMachine", world -> new VersionScenarios(world, Level.HIGHEST).rollOut()),
-        new Scenario("UM8", "OldCodeStops", world -> new VersionScenarios(world, Level.HIGHEST).rollBack()),
-        new Scenario("UM9", "LearnerDelaysVersion", world -> new VersionScenarios(world, Level.HIGHEST).waitForLearner())
+        new Scenario("UM7", "RollingUpgradeOfMachine", world -> new VersionScenarios(world).rollOut()),
+        new Scenario("UM8", "OldCodeStops", world -> new VersionScenarios(world).rollBack()),
+        new Scenario("UM9", "LearnerDelaysVersion", world -> new VersionScenarios(world).waitForLearner())
             .withWitnesses(3),
-        new Scenario("UM10", "VersionsNeedTheirLevel", world -> new VersionScenarios(world, LEVEL_WITHOUT_VERSIONS).waitForLevel()),
-        new Scenario("UM11", "BackupsAcrossVersions", world -> new VersionScenarios(world, Level.HIGHEST).restore()),
-        new Scenario("UM12", "MachineDiffers", world -> new VersionScenarios(world, Level.HIGHEST).differ()),
-        new Scenario("DU3", "RaiseOutlastsItsReplica", world -> new VersionScenarios(world, Level.HIGHEST).killRaiser()));
+        new Scenario("UM11", "BackupsAcrossVersions", world -> new VersionScenarios(world).restore()),
+        new Scenario("UM12", "MachineDiffers", world -> new VersionScenarios(world).differ()),
+        new Scenario("DU3", "RaiseOutlastsItsReplica", world -> new VersionScenarios(world).killRaiser()));
   }
 
   /** Each node has had version 2 at some time before all have it at once. */
@@ -132,23 +129,6 @@ final class VersionScenarios {
     purse.expectToStayAt(1);
     purse.run(2, "n4");
     purse.awaitVersion(2);
-  }
-
-  /** Throws at the lower level must cause no false alarm later. */
-  private void waitForLevel() {
-    purse.expect(Result.Thrown.class, purse.client(1).propose(TRIPLE, LIMIT));
-    purse.run(2, "n1", "n2", "n3");
-    purse.fillLog();
-    purse.run(2, "n3");
-    purse.expect(Result.VersionTooLow.class, purse.client(2).propose(TRIPLE, LIMIT));
-    world.advance(Duration.ofSeconds(5));
-    // An upgrade that is interrupted after its first step.
-    world.nodes().forEach(node -> node.disk().folderLevel(Level.HIGHEST).raiseTo(Level.HIGHEST));
-    purse.expectToStayAt(1);
-    purse.expect(Result.Thrown.class, purse.client(1).propose(TRIPLE, LIMIT));
-    purse.cluster().expectDone(LIMIT, () -> purse.cluster().upgrades("n1").finish());
-    purse.awaitVersion(2);
-    expectCheck(Outcome.EQUAL, List.of());
   }
 
   /** Each backup is restored into a group of the other version. The client still knows the version of the deleted group. */

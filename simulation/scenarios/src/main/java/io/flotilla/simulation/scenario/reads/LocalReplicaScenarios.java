@@ -7,6 +7,7 @@ import static io.flotilla.simulation.scenario.reads.ReadStory.ROUND_TRIP_MILLIS;
 
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
@@ -32,7 +33,7 @@ public final class LocalReplicaScenarios {
     return List.of(
         ReadStory.of("FR11", "FloorAtALaggingFollower", 3, LocalReplicaScenarios::floorAtFollower),
         ReadStory.of("FR12", "FloorAtADeposedLeader", 3, LocalReplicaScenarios::floorAtDeposedLeader),
-        ReadStory.of("FR13", "ReadsBelowLevelFive", 3, LocalReplicaScenarios::belowLevel),
+        ReadStory.of("FR13", "ReadsBelowTheFloor", 3, LocalReplicaScenarios::belowLevel),
         ReadStory.of("FR14", "WatcherIsCutOff", 3, LocalReplicaScenarios::watcherIsCutOff),
         ReadStory.of("FR15", "LocalReplicaIsBlocked", 3, LocalReplicaScenarios::blocked),
         ReadStory.of("FR16", "LocalDiskHangs", 3, LocalReplicaScenarios::diskHangs),
@@ -62,7 +63,7 @@ public final class LocalReplicaScenarios {
   /** The old answers have no index. So the first query after the upgrade must not trust the floor. */
   private static void belowLevel(ReadStory story) {
     World world = story.group.world();
-    story.routers.useLevel(Request.IndexedRead.LEVEL - 1);
+    story.routers.useLevel(Level.FLOOR - 1);
     world.network().countWith((_, _, message, _) -> world.check(!isNew(message), "Levels", "%s is sent below its level", message));
     for (Kind kind : Kind.values()) {
       story.write(story.leader);
@@ -77,7 +78,7 @@ public final class LocalReplicaScenarios {
     story.write(story.leader);
     story.expectAnswer(story.follower, Kind.QUERY, 2 * ROUND_TRIP_MILLIS);
     world.network().countWith((_, _, _, _) -> { });
-    story.routers.useLevel(Request.IndexedRead.LEVEL);
+    story.routers.useLevel(Level.FLOOR);
     story.expectAnswer(story.follower, Kind.UNCONFIRMED_QUERY, ELECTION_TIMEOUT_MILLIS);
   }
 

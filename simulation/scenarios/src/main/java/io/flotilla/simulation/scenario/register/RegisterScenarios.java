@@ -10,9 +10,7 @@ import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.cluster.register.RegisterReply.Reason;
 import io.flotilla.cluster.register.RegisterService;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.codec.Level;
 import io.flotilla.simulation.cluster.ClusterSimulation;
-import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.scenario.DutyCrash;
 import io.flotilla.simulation.scenario.Scenario;
@@ -52,7 +50,6 @@ public final class RegisterScenarios {
         RegisterStory.of("PX5", "QuietSweep", 0, RegisterScenarios::quietSweep),
         RegisterStory.of("PX6", "AcceptorIsDrained", 1, RegisterScenarios::drain),
         RegisterStory.of("PX7", "AcceptorsAreRepaired", 0, RegisterScenarios::repair),
-        new Scenario("PX8", "RegistersAtLevelOne", RegisterScenarios::levelOne),
         new Scenario("PX9", "RegistersAfterRecover", RegisterScenarios::recover),
         RegisterStory.of("PX10", "RegistersBesideAWitness", 0, RegisterScenarios::witness).withWitnesses(3),
         RegisterStory.of("PX21", "RegistersWithSlowSyncs", 0, RegisterScenarios::slowSyncs)),
@@ -195,25 +192,6 @@ public final class RegisterScenarios {
     story.replaceDisk("n2", "n3");
     story.world.node("n3").crash();
     story.get("n1", NAME);
-  }
-
-  /** The nodes have got today's program, but the operator has not finished the upgrade. */
-  private static void levelOne(World world) {
-    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0);
-    THREE.forEach(node -> cluster.install(node, Installation.of(node).withHighestLevel(Level.FIRST)));
-    new RegisterStory(world, cluster).play(story -> {
-      THREE.forEach(node -> cluster.install(node, Installation.of(node)));
-      world.nodes().forEach(Node::crash);
-      world.nodes().forEach(Node::start);
-      story.askOnly();
-      expectRefusal(story, Reason.LEVEL_TOO_LOW);
-      require(story.list("n2").equals(new RegisterReply.NotApplied(Reason.LEVEL_TOO_LOW)), "Levels", "a list at level 1");
-      require(!story.holdsAny(), "Levels", "an acceptor was asked at level 1");
-      story.holdNothing();
-      cluster.expectDone(RegisterStory.LIMIT, () -> cluster.upgrades("n1").finish());
-      require(story.list("n2").equals(new RegisterReply.Listed(List.of(), THREE, 0)), "Levels", "no empty list at level 2");
-      story.put("n1", NAME);
-    });
   }
 
   /** Only one of the three survivors has the last write. */

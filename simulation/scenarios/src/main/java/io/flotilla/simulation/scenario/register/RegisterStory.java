@@ -74,8 +74,7 @@ final class RegisterStory {
   void play(Consumer<RegisterStory> script) {
     world.nodes().forEach(Node::start);
     await("all nodes join", () -> cluster.registry().nodes().size() == world.nodes().size());
-    boolean isNew = world.node("n1").disk().folderLevel(Level.HIGHEST).creatorLevel() > Level.FIRST;
-    await("a new cluster reaches its level", () -> !isNew || cluster.levels().of(Registry.META) > Level.FIRST);
+    await("a new cluster reaches its level", () -> cluster.levels().of(Registry.META) == Level.HIGHEST);
     script.accept(this);
     endLoad();
     world.checkLinearizable(history);

@@ -13,7 +13,6 @@ import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.cluster.register.RegisterEvents;
 import io.flotilla.cluster.register.RegisterService;
 import io.flotilla.cluster.registry.GroupKinds;
-import io.flotilla.etcd.EtcdService;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.store.EtcdMachine;
 import io.flotilla.etcd.store.PageLimits;
@@ -65,7 +64,7 @@ final class FullCluster {
   }
 
   /** A group without its gateway. */
-  private record BareGroup(String id, Service.MachineFactory machine, int levelOfGroups) implements Service {
+  private record BareGroup(String id, Service.MachineFactory machine) implements Service {
     @Override
     public Map<String, MachineFactory> kinds() {
       return Map.of(GroupKinds.of(id), machine);
@@ -95,8 +94,8 @@ final class FullCluster {
     nodes = ids.stream().map(world::node).toList();
     files = new FileHosts(world, this::now);
     cluster.config(CONFIG).with(node -> new BackupService(node, awaitsRestore)).with(files::start)
-        .with(_ -> new BareGroup(TreeClient.GROUP, (_, _) -> new TreeStateMachine(TreeStateMachine.Limits.USUAL), GroupKinds.SERVICE_LEVEL))
-        .with(_ -> new BareGroup(EtcdGroup.ID, (_, _) -> new EtcdMachine(ETCD_PAGES), EtcdService.LEVEL))
+        .with(_ -> new BareGroup(TreeClient.GROUP, (_, _) -> new TreeStateMachine(TreeStateMachine.Limits.USUAL)))
+        .with(_ -> new BareGroup(EtcdGroup.ID, (_, _) -> new EtcdMachine(ETCD_PAGES)))
         .with(this::startRegisters).with(this::startMachine);
     nodes.forEach(Node::start);
     require(world.kernel().until(() -> ids.stream().allMatch(id -> cluster.whyNotReady(id).isEmpty()), LIMIT), PROGRESS,

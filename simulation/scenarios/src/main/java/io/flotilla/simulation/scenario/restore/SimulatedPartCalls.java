@@ -78,7 +78,7 @@ record SimulatedPartCalls(FullCluster home, SimulatedCommand command) implements
 
   @Override
   public Cluster cluster() {
-    return command.call(node -> notesAt(node).requireLevel().thenCompose(_ -> ClusterParts.of(node.context()).survey())
+    return command.call(node -> ClusterParts.of(node.context()).survey()
         .thenApply(parts -> new Cluster("simulated", new TreeMap<>(parts))));
   }
 

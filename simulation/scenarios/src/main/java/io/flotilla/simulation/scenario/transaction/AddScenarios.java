@@ -2,41 +2,26 @@ package io.flotilla.simulation.scenario.transaction;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.cluster.client.GroupReply;
-import io.flotilla.cluster.registry.RegistryCommand;
-import io.flotilla.codec.Level;
 import io.flotilla.kv.Decimal;
-import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
-import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
-import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Add;
 import io.flotilla.kv.KvRequest.Batch;
-import io.flotilla.kv.KvResult;
-import io.flotilla.kv.SessionStamp;
-import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.kv.transaction.Transaction;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.simulation.Simulation;
-import io.flotilla.simulation.cluster.ClusterSimulation;
-import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.world.DiskConditions;
-import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Directed scenarios of the operation add. */
 public final class AddScenarios {
@@ -52,9 +37,7 @@ public final class AddScenarios {
         TransactionStory.of("AD1", "AddIsRepeatedAfterAMove", 4, AddScenarios::repeatedAfterMove),
         TransactionStory.of("AD2", "TransferByAdds", 5, AddScenarios::transferByAdds),
         TransactionStory.of("AD3", "AddInATransaction", 4, AddScenarios::inTransaction),
-        new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne),
-        new Scenario("AD5", "NewLeaderDoesNotKnowTheLevel", AddScenarios::atNewLeader),
-        TransactionStory.of("AD6", "FormerLeaderRefusesAPreparedAdd", 4, AddScenarios::refusedAfterVote));
+        new Scenario("AD5", "NewLeaderDoesNotKnowTheLevel", AddScenarios::atNewLeader));
   }
 
   /** The reply is lost, and the retry reaches another group. */
@@ -111,38 +94,6 @@ public final class AddScenarios {
     expectSum(3, story.await(story.other().get(TO)));
   }
 
-  /** The refusal is final, even if a copy of the add arrives after the upgrade. An add during the upgrade waits for it. */
-  private static void atLevelOne(World world) {
-    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0, 2).config(TransactionStory.CONFIG);
-    world.nodes().forEach(node -> cluster.install(node.id(), Installation.of(node.id()).withHighestLevel(Level.FIRST)));
-    world.nodes().forEach(Node::start);
-    cluster.put("n1", FROM, "7");
-    cluster.put("n1", TO, "0");
-    for (Node node : world.nodes()) {
-      node.crash();
-      cluster.install(node.id(), Installation.of(node.id()));
-      node.start();
-    }
-    ShardStory shards = new ShardStory(world, cluster, "n1", 2, 2);
-    shards.executeAll(Stream.of(new RegistryCommand.MoveShard(shards.shards().shards().getLast().id(), "g2", false)));
-    shards.expect(() -> shards.groupOf(TO).equals("g2") && !shards.isMoving(), "the move does not end");
-
-    KvClient client = cluster.client("n1");
-    Add add = new Add(Key.of(FROM), 1);
-    List<KvRequest.Write> writes = List.of(add, new Batch(List.of(add)), transfer(1));
-    Runnable expectRefusals = () -> writes.forEach(write -> {
-      KvReply reply = world.kernel().await(client.execute(write, new SessionStamp(new UUID(1, writes.indexOf(write)), 0)));
-      require(reply.equals(GroupReplies.NEEDS_UPGRADE), "Levels", "%s gets %s", write, reply);
-    });
-    expectRefusals.run();
-    CompletionStage<KvReply> early = client.add(TO, 2);
-    shards.advance(100);
-    cluster.expectDone(ShardStory.LIMIT, () -> cluster.upgrades("n1").finish());
-    expectSum(2, world.kernel().await(early));
-    expectRefusals.run();
-    expectSum(8, world.kernel().await(client.execute(add)));
-  }
-
   /** The log of a new leader may have a raise that it has not applied, so it must not refuse an unknown command yet. */
   private static void atNewLeader(World world) {
     Simulation group = Simulation.in(world).peers(3).stateMachine(() -> new KvStateMachine("g1", 0)).start();
@@ -156,24 +107,6 @@ public final class AddScenarios {
     group.advance(Duration.ofSeconds(1));
     Reply late = group.await(group.client().propose(group.leader().orElseThrow(), unknown));
     require(late instanceof Reply.Applied, "Contract", "the leader does not refuse the command, but replies %s", late);
-  }
-
-  /** A new leader has voted yes, but the first reply is the refusal of a former leader that is still at level 1. */
-  private static void refusedAfterVote(TransactionStory story) {
-    byte[] refusal = KvResult.CODEC.encode(new KvReply.Invalid("there is no Operation Add"));
-    AtomicBoolean hasRefused = new AtomicBoolean();
-    KvClient client = story.cluster.newClient("n4", request -> story.gate.send(request).thenApply(reply -> {
-      boolean isVote = request.groupId().equals("g2") && Gate.commands(VoteCommand.Prepare.class).test(request);
-      return isVote && !hasRefused.getAndSet(true) ? new GroupReply.Answered(refusal) : reply;
-    }));
-    expectSum(7, story.await(story.other().add(FROM, 7)));
-    story.gate.hold(Gate.commands(VoteCommand.Abort.class).or(TransactionStory.COMMITS));
-    CompletionStage<KvReply> transfer = client.execute(transfer(3));
-    story.reachGate();
-    require(transfer.toCompletableFuture().isDone(), "Atomicity", "the coordinator aborts after two yes votes");
-    story.gate.open();
-    expectSum(4, story.await(story.other().get(FROM)));
-    expectSum(3, story.await(story.other().get(TO)));
   }
 
   private static Batch transfer(long amount) {

@@ -6,23 +6,17 @@ import static io.flotilla.simulation.scenario.transaction.TransactionStory.B;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.codec.Level;
-import io.flotilla.kv.Claim;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvRequest;
-import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.simulation.kv.Bank;
 import io.flotilla.simulation.scenario.Gate;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -78,32 +72,8 @@ final class HotAccounts {
     start(count, (from, to) -> story.expectApplied(client.execute(transfer(from, to))));
   }
 
-  /** A thread whose claims are those of commit 83f65c34: the owner is random, and the age is exact. */
-  void sendOldClaims(String node) {
-    Map<UUID, Long> startedNanos = new HashMap<>();
-    KvClient client = story.cluster.newClient(node, request -> counting(node).send(withExactAge(request, startedNanos)));
-    start(1, (from, to) -> story.expectApplied(
-        client.execute(transfer(from, to), new Claim(new UUID(random.nextLong(), random.nextLong()), 0, false))));
-  }
-
-  private GroupRequest withExactAge(GroupRequest request, Map<UUID, Long> startedNanos) {
-    if (!TransactionStory.PREPARES.test(request)) {
-      return request;
-    }
-    VoteCommand.Prepare prepare = (VoteCommand.Prepare) Gate.commandOf(request);
-    UUID owner = prepare.claim().owner();
-    long ageNanos = story.world.nowNanos() - startedNanos.computeIfAbsent(owner, _ -> story.world.nowNanos());
-    Claim exact = new Claim(owner, Duration.ofNanos(ageNanos).toMillis(), false);
-    byte[] payload = KvCommand.CODEC.encode(
-        new VoteCommand.Prepare(prepare.part(), prepare.parts(), exact, prepare.write(), prepare.positions()));
-    return new GroupRequest(request.groupId(), request.kind(), payload, request.limit(), request.waitsForRoom(), request.reportsException());
-  }
-
-  /** Level 1 has no add. There, the batch only locks the accounts. */
   private KvRequest.Batch transfer(String from, String to) {
-    return story.cluster.levels().of("g1") > Level.FIRST
-        ? new KvRequest.Batch(List.of(new KvRequest.Add(Key.of(from), -1), new KvRequest.Add(Key.of(to), 1)))
-        : lock(List.of(from, to));
+    return new KvRequest.Batch(List.of(new KvRequest.Add(Key.of(from), -1), new KvRequest.Add(Key.of(to), 1)));
   }
 
   KvRequest.Batch lockAll() {

@@ -7,7 +7,6 @@ import static io.flotilla.simulation.scenario.transaction.TransactionStory.COMMI
 import static io.flotilla.simulation.scenario.transaction.TransactionStory.get;
 
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvReply;
@@ -44,7 +43,6 @@ public final class QueueScenarios {
         TransactionStory.of("TQ2", "BatchesWaitInTheirClient", 3, QueueScenarios::batchesOfOneClient),
         TransactionStory.of("TQ3", "ManyClientsDoNotPoll", 3, QueueScenarios::manyClients),
         TransactionStory.of("TQ4", "WrongClockStarvesNoClient", 3, QueueScenarios::wrongClocks),
-        TransactionStory.of("TQ5", "OldClaimsBesideNewOnesAtLevel1", 3, Level.FIRST, QueueScenarios::oldClaims),
         TransactionStory.of("TQ6", "WaitersOutlastElectionAndMove", 4, QueueScenarios::electionAndMove),
         TransactionStory.of("TQ7", "DeadWaiterBlocksBriefly", 3, QueueScenarios::deadWaiter),
         TransactionStory.of("TQ8", "WaitersForADeadGroupBlockBriefly", 5, QueueScenarios::deadGroup),
@@ -119,15 +117,6 @@ public final class QueueScenarios {
     accounts.sendBatches(accounts.newClient("n3"), 1);
     story.shards.advance(1_000);
     accounts.end(1, 7, Duration.ofMillis(900));
-  }
-
-  private static void oldClaims(TransactionStory story) {
-    HotAccounts accounts = onSlowLinks(story);
-    accounts.transact(accounts.newClient("n1"), 4);
-    IntStream.range(0, 4).forEach(_ -> accounts.sendOldClaims("n2"));
-    story.shards.advance(1_000);
-    accounts.end(1, 12, Duration.ofMillis(900));
-    require(story.cluster.levels().of("g1") == Level.FIRST, "Contract", "the cluster has left its level");
   }
 
   private static void electionAndMove(TransactionStory story) {

@@ -3,20 +3,16 @@ package io.flotilla.simulation.scenario.transaction;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.sharding.KeyRange;
-import io.flotilla.codec.Level;
-import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest.DeleteRange;
 import io.flotilla.kv.MoveCommand;
-import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.world.DiskConditions;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
@@ -40,8 +36,7 @@ public final class RangeScenarios {
         TransactionStory.of("RG2", "DeletionIsRepeatedAfterAMove", 4, story -> new RangeScenarios(story).repeatedAfterMove()),
         TransactionStory.of("RG3", "DeletionDuringAMove", 4, story -> new RangeScenarios(story).duringMove()),
         TransactionStory.of("RG4", "RangeWithLockedKeys", 4, story -> new RangeScenarios(story).withLockedKeys()),
-        TransactionStory.of("RG5", "DeletionOnFullDisks", 4, story -> new RangeScenarios(story).onFullDisks()),
-        TransactionStory.of("RG6", "RangeAtLevelOne", 4, Level.FIRST, story -> new RangeScenarios(story).atLevelOne()));
+        TransactionStory.of("RG5", "DeletionOnFullDisks", 4, story -> new RangeScenarios(story).onFullDisks()));
   }
 
   /** The scans end inside g2, just after its first key, and exactly at its border. */
@@ -116,22 +111,5 @@ public final class RangeScenarios {
       story.shards.expect(() -> toPuts.isInstance(story.await(story.other().put(key, new byte[1]))),
           "the groups do not notice their disks");
     }
-  }
-
-  /** The refusal of a deletion is final, even if a copy of it arrives after the upgrade. */
-  private void atLevelOne() {
-    range.put(KEYS);
-    SessionStamp stamp = new SessionStamp(new UUID(1, 1), 0);
-    expectNeedsUpgrade(story.other().ask(new DeleteRange(RANGE), stamp));
-    expectNeedsUpgrade(story.other().ask(ModelledRange.reverseScan(RANGE, 1, true)));
-    story.cluster.expectDone(ShardStory.LIMIT, () -> story.cluster.upgrades("n1").finish());
-    expectNeedsUpgrade(story.other().ask(new DeleteRange(RANGE), stamp));
-    range.checkReverseScan(RANGE, 10, true);
-    range.delete(RANGE, 10);
-  }
-
-  private void expectNeedsUpgrade(CompletionStage<KvAnswer> request) {
-    KvAnswer answer = story.await(request);
-    require(answer.equals(GroupReplies.NEEDS_UPGRADE), "Levels", "a request of level 2 gets %s", answer);
   }
 }

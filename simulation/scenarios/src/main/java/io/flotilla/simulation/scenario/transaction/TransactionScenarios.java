@@ -73,7 +73,7 @@ public final class TransactionScenarios {
         TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup),
         TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite),
         TransactionStory.of("TX17", "StampBelongsToOneWrite", 3, TransactionScenarios::reusedStamp),
-        TransactionStory.of("TX18", "CopiesGetOneAnswerAtLevel1", 3, Level.FIRST, TransactionScenarios::copies));
+        TransactionStory.of("TX18", "CopiesGetOneAnswerAtTheFloor", 3, Level.FLOOR, TransactionScenarios::copies));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
