@@ -3,7 +3,6 @@ package io.flotilla.scenarios.clients;
 import static io.flotilla.scenarios.clients.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.client.Entry;
@@ -19,10 +18,8 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,17 +172,10 @@ class ProxyTest {
   }
 
   @Test
-  void theCommandLineTriesTheSecondAddressAndStillChecksTheName() throws Exception {
-    try (Socket closedForTls = new Socket(); Socket closedForPlain = new Socket()) {
-      closedForTls.bind(new InetSocketAddress("127.0.0.2", nodePort));
-      closedForPlain.bind(new InetSocketAddress("127.0.0.2", rewriting.port));
-      command("kv put second/tls 1", "https://node.test:" + nodePort);
-      command("kv put second/plain 1", "http://node.test:" + rewriting.port);
-      assertThat(command("kv put second/other 1", "https://other.test:" + nodePort).err()).contains("no secure connection");
-    } catch (BindException _) {
-      abort("needs the address 127.0.0.2");
-    }
-    assertThat(direct.scan("second/")).extracting(Entry::key).containsExactly("second/plain", "second/tls");
+  void theCommandLineChecksTheNameOfTheHost() throws Exception {
+    assertThat(command("kv put name/right 1", "https://node.test:" + nodePort).status()).isZero();
+    assertThat(command("kv put name/other 1", "https://other.test:" + nodePort).err()).contains("no secure connection");
+    assertThat(direct.scan("name/")).extracting(Entry::key).containsExactly("name/right");
   }
 
   @Test
@@ -212,9 +202,9 @@ class ProxyTest {
           .then(() => 'no error', error => error.message);""", key, token);
   }
 
-  /** For the command, the hosts {@code node.test} and {@code other.test} have two addresses. The node's is the second. */
+  /** For the command, the hosts {@code node.test} and {@code other.test} have the node's address. */
   private Cli.Result command(String arguments, String url) throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("hosts"), "127.0.0.2 node.test other.test\n127.0.0.1 node.test other.test\n");
+    Files.writeString(folder.resolve("hosts"), "127.0.0.1 node.test other.test\n");
     return Cli.script(folder, """
         export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=hosts
         ./flotilla %s --endpoint %s --cacert ca.pem --token-file data/access-token --timeout 60""".formatted(arguments, url));

@@ -11,8 +11,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import tools.jackson.core.JacksonException;
@@ -168,7 +170,6 @@ public final class Endpoints {
   private enum AfterLoss { TRY_NEXT_NODE, FAIL }
 
   private final List<URI> nodes;
-  private final List<NodeAddresses> addresses;
   private final Duration timeout;
   private final Optional<SSLSocketFactory> trusted;
   private final Tokens tokens;
@@ -185,7 +186,6 @@ public final class Endpoints {
   public Endpoints(List<URI> nodes, Duration timeout, Optional<SSLSocketFactory> trusted, Tokens tokens) {
     this.tokens = tokens;
     this.nodes = List.copyOf(nodes);
-    this.addresses = nodes.stream().map(node -> new NodeAddresses(node, trusted)).toList();
     this.timeout = timeout;
     this.trusted = trusted;
   }
@@ -289,14 +289,10 @@ public final class Endpoints {
     int begin = first;
     for (int attempt = 0; attempt < nodes.size() || mayAskAgain(attempt, deadline); attempt++) {
       int index = (begin + attempt) % nodes.size();
-      NodeAddresses host = addresses.get(index);
-      for (Optional<InetAddress> address : host.inOrder()) {
-        Optional<Answer> answer = attempts.tryAt(nodes.get(index), host.serverAt(address), host.open(address, request.path()));
-        if (answer.isPresent()) {
-          first = index;
-          host.onAnswered(address);
-          return answer.get();
-        }
+      Optional<Answer> answer = attempts.tryAt(nodes.get(index));
+      if (answer.isPresent()) {
+        first = index;
+        return answer.get();
       }
     }
     return attempts.lastAnswerOrThrow();
@@ -319,9 +315,9 @@ public final class Endpoints {
     }
 
     /** Empty after a failure that is worth another attempt. */
-    Optional<Answer> tryAt(URI node, Optional<InetSocketAddress> server, HttpURLConnection connection) throws IOException {
-      Optional<String> token = tokens.tokenFor(server);
-      prepare(connection, token, request);
+    Optional<Answer> tryAt(URI node) throws IOException {
+      Optional<String> token = tokens.tokenFor(serverOf(node));
+      HttpURLConnection connection = open(node, token, request);
       if (!maybeConnect(node, connection)) {
         return Optional.empty();
       }
@@ -345,8 +341,8 @@ public final class Endpoints {
 
     /** With {@code --data} of one node, the command has a token for only one of its endpoints. */
     private boolean hasTokenForAnother(URI node) throws IOException {
-      for (int index = 0; index < nodes.size(); index++) {
-        if (!nodes.get(index).equals(node) && tokens.tokenFor(addresses.get(index).serverAt(Optional.empty())).isPresent()) {
+      for (URI other : nodes) {
+        if (!other.equals(node) && tokens.tokenFor(serverOf(other)).isPresent()) {
           return true;
         }
       }
@@ -401,7 +397,21 @@ public final class Endpoints {
     return attempt < nodes.size() * ROUNDS && System.nanoTime() - deadline < 0;
   }
 
-  private void prepare(HttpURLConnection connection, Optional<String> token, Request request) throws IOException {
+  /** Where a connection to the node ends. Empty if a proxy chooses that, or if the host is unknown. */
+  private static Optional<InetSocketAddress> serverOf(URI node) throws IOException {
+    if (ProxySelector.getDefault().select(node).getFirst().type() != Proxy.Type.DIRECT) {
+      return Optional.empty();
+    }
+    InetSocketAddress server = new InetSocketAddress(node.getHost(), node.getPort() < 0 ? node.toURL().getDefaultPort() : node.getPort());
+    return server.isUnresolved() ? Optional.empty() : Optional.of(server);
+  }
+
+  /** Uses the JDK's old HTTP client. The new one takes a quarter of a second to load, which is most of a command's run time. */
+  private HttpURLConnection open(URI node, Optional<String> token, Request request) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) node.resolve(request.path()).toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure) {
+      trusted.ifPresent(secure::setSSLSocketFactory);
+    }
     connection.setInstanceFollowRedirects(false); // Otherwise a proxy's login page could pass for a value.
     connection.setRequestProperty("Flotilla-Path-Checksum", Long.toString(request.pathChecksum()));
     connection.setConnectTimeout((int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
@@ -413,6 +423,7 @@ public final class Endpoints {
       connection.setDoOutput(true);
       connection.setFixedLengthStreamingMode(request.body().length); // also disables the client's own retries
     }
+    return connection;
   }
 
   private static Answer exchange(HttpURLConnection connection, Request request, Optional<Consumer<InputStream>> reader)
