@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.zip.CheckedOutputStream;
+import org.apache.commons.io.FileUtils;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.data.ACL;
@@ -54,9 +54,7 @@ final class SnapshotFile {
       DurableFiles.rename(unfinished, finished); // It cannot replace a folder that has files.
       return finished.resolve(name);
     } finally {
-      if (Files.exists(unfinished)) {
-        deleteWithFiles(unfinished);
-      }
+      FileUtils.deleteDirectory(unfinished.toFile());
     }
   }
 
@@ -93,14 +91,5 @@ final class SnapshotFile {
     };
     return new StatPersisted(znode.created().zxid(), znode.modified().zxid(), znode.created().wallMillis(),
         znode.modified().wallMillis(), znode.version(), znode.creates(), znode.aclVersion(), owner, znode.childrenZxid());
-  }
-
-  private static void deleteWithFiles(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(folder);
   }
 }
