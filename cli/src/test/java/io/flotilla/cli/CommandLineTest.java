@@ -224,7 +224,8 @@ class CommandLineTest {
     ClusterPlan.founding(1, 1).with(new ClusterPlan.Node("n1", node.getAddress().getPort(), freePort())).whenFormed().write(folder);
     NodesFile.write(folder, List.of(new NodesFile.Entry("n1", self.pid(), url(), "", self.info().startInstant().orElseThrow().toEpochMilli(), Map.of())));
     status = 503;
-    body = "{\"detail\":\"g1: this node has lost its replica; to create a new one, run: flotilla nodes repair n1\"}";
+    body = """
+        {"reasons":["g1: this node has lost its replica; to create a new one, run: flotilla nodes repair n1"],"groupsToRepair":["g1"]}""";
   }
 
   @Test
