@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,15 +24,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** Three nodes of a release get today's version, while the Java clients of that release check their work. */
@@ -45,16 +42,11 @@ class RollingUpgradeTest {
       flotilla.cluster.groups = 2
       flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0, log-cache-size = 0 }
       """;
-  private static final Map<Integer, String> SHOWN_VERSIONS =
-      Map.of(1, "older", 2, "1.0.0", 3, "1.1.0", 4, "1.2.0", 5, "1.3.0", 6, "1.4.0", 7, "1.5.0");
-  private static final int LEVEL_OF_BACKUP_PARTS = 3;
-  private static final int LEVEL_OF_SEGMENTS = 7;
   private static final int FILLER_BYTES = 500_000;
   private static final long UNREACHED_VERSION = 1_000_000_000;
 
   @TempDir
   private Path folder;
-  private int level;
   private Release release;
   private List<NodeProcess> nodes = List.of();
   private String config;
@@ -66,27 +58,22 @@ class RollingUpgradeTest {
     nodes.forEach(NodeProcess::close);
   }
 
-  @ParameterizedTest(name = "from level {0}")
-  @MethodSource("io.flotilla.scenarios.cluster.Release#levels")
-  void noOperationIsLostAndTheOldClientKeepsWorking(int releasedLevel) throws IOException, InterruptedException {
-    level = releasedLevel;
-    startOldCluster();
+  @Test
+  void fromTheFloorNoOperationIsLostAndTheOldClientsKeepWorking() throws IOException, InterruptedException {
+    startOldCluster(Level.FLOOR);
     NodeProcess n1 = nodes.get(0);
     NodeProcess n2 = nodes.get(1);
     NodeProcess n3 = nodes.get(2);
-    if (level == Level.FIRST) {
-      assertThat(upgrade().err()).contains("run an older version");
-    }
     startOldClients();
 
-    replaceOldProgram(n2);
+    restartWithNewProgram(n2);
     assertThatTheFormerLevelIsInForce(n2);
-    replaceOldProgram(n1);
+    restartWithNewProgram(n1);
     Cli.Result refused = upgrade("finish");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains("n3 runs an older version; upgrade it, or drain and remove it");
     n1.awaitStates(Map.of("n1", "up", "n2", "up", "n3", "up"));
-    replaceOldProgram(n3);
+    restartWithNewProgram(n3);
 
     n2.stop();
     awaitWork();
@@ -94,44 +81,68 @@ class RollingUpgradeTest {
     n2.start(release, "n2", config);
     n2.awaitReady();
     assertThat(n2.log()).contains("installed its leader's snapshot");
-    n1.stop(); // Now the old program is needed for each write, with data that the new one has written.
-    startNewProgram(n1);
-    replaceOldProgram(n2);
+    restartWithNewProgram(n1); // Meanwhile the old program is needed for each write, with data that the new one has written.
+    restartWithNewProgram(n2);
 
     Cli.until(result -> result.out().contains("The nodes talk over links."), folder, "status", "--endpoint", n1.url());
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
-    assertThat(Files.exists(folder.resolve("n1/journal"))).as("n1 has segments").isEqualTo(level >= LEVEL_OF_SEGMENTS);
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsString("level")).containsOnly(Integer.toString(Level.HIGHEST));
     EqualReplicas.assertAt(n2);
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
-      node.stop();
-      startNewProgram(node);
+      restartWithNewProgram(node);
     }
-    for (WorkProcess client : clients) {
-      client.verify();
-    }
-    Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
-    EqualReplicas.assertAt(n1);
-    assertThat(folder.resolve("n1/journal/WRITTEN")).exists();
+    verifyWork();
     assertThatTheOldProgramIsRefused(n3);
   }
 
+  @Test
+  void belowTheFloorTheFirstNewNodeStaysUnreadyAndCanGoBack() throws IOException, InterruptedException {
+    startOldCluster(Level.FLOOR - 1);
+    NodeProcess n1 = nodes.get(0);
+    NodeProcess n2 = nodes.get(1);
+    startOldClients();
+
+    n2.stop();
+    forceSnapshots(n2);
+    n2.start("n2", config);
+    n2.awaitUnready("n1 runs an older version", "n3 runs an older version");
+    awaitWork();
+    forceSnapshots(n2);
+    n2.awaitUnready("n1 runs an older version");
+
+    n2.stop();
+    n2.start(release, "n2", config);
+    n2.awaitReady();
+    n1.stop(); // Now n2 is needed for each write.
+    awaitWork();
+    n1.start(release, "n1", config);
+    n1.awaitReady();
+    verifyWork();
+    assertThat(n2.json("GET", "/v1/cluster/upgrade", "").findValues("folderLevel")).map(JsonNode::asInt).containsOnly(Level.FLOOR - 1);
+  }
+
   private void assertThatTheFormerLevelIsInForce(NodeProcess upgraded) throws IOException, InterruptedException {
-    assertThat(upgrade().out()) // From level 2 on, the old n1 answers.
-        .containsPattern("n1 +%s +%d".formatted(Pattern.quote(SHOWN_VERSIONS.get(level)), level))
-        .contains("at level " + level, "n1 runs an older version");
+    assertThat(upgrade().out()).containsPattern("n1 +1\\.5\\.0 +7").contains("at level 7", "n1 runs an older version");
     Cli.Result refused = upgrade("finish");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains("n1 runs an older version");
-    String[] add = {"kv", "add", "visits", "1", "--endpoint", upgraded.url()};
-    Cli.until(result -> level == Level.FIRST ? result.err().contains("run: flotilla upgrade finish") : result.status() == 0, folder, add);
-    if (level >= LEVEL_OF_BACKUP_PARTS) {
-      Await.until("the features of the former level are on", () -> upgraded.send("GET", "/v1/backup/parts", "").statusCode() == 200);
-    }
+    Cli.until(result -> result.status() == 0, folder, "kv", "add", "visits", "1", "--endpoint", upgraded.url());
+    upgraded.expect("GET", "/v1/backup/parts", "");
   }
 
-  private void startOldCluster() throws IOException, InterruptedException {
+  private void verifyWork() throws IOException {
+    for (WorkProcess client : clients) {
+      client.verify();
+    }
+    Await.until("all replicas are equal", () -> {
+      List<String> first = ownRecords(nodes.getFirst());
+      return first.equals(ownRecords(nodes.get(1))) && first.equals(ownRecords(nodes.get(2)));
+    });
+    EqualReplicas.assertAt(nodes.getFirst());
+  }
+
+  private void startOldCluster(int level) throws IOException, InterruptedException {
     release = Release.ofLevel(level);
     int port = LocalCluster.freePorts(6);
     nodes = IntStream.range(0, 3).mapToObj(i -> new NodeProcess(folder, "n" + (i + 1), port + 2 * i)).toList();
@@ -140,9 +151,7 @@ class RollingUpgradeTest {
       node.start(release, node.id(), config);
     }
     nodes.forEach(NodeProcess::awaitReady);
-    if (level > Level.FIRST) {
-      Await.until("the cluster has reached its level", () -> nodes.getFirst().json("GET", "/v1/cluster/upgrade", "").path("finished").asBoolean());
-    }
+    Await.until("the cluster has reached its level", () -> nodes.getFirst().json("GET", "/v1/cluster/upgrade", "").path("finished").asBoolean());
     nodes.getFirst().expect("POST", "/v1/shards/s1/split", "{\"at\":\"account/10\"}");
     Await.until("both groups have accounts",
         () -> Set.copyOf(nodes.getFirst().json("GET", "/v1/shards", "").findValuesAsString("group")).size() == 2);
@@ -151,24 +160,13 @@ class RollingUpgradeTest {
   private void startOldClients() throws IOException {
     List<String> addresses = nodes.stream().map(NodeProcess::address).toList();
     clients.add(new WorkProcess(CheckedWork.class, release.clientClassPath(), addresses, folder));
-    if (level > Level.FIRST) {
-      List<String> urls = nodes.stream().map(NodeProcess::url).toList();
-      clients.add(new WorkProcess(CheckedThinWork.class, release.thinClientJar().toString(), urls, folder));
-    }
+    List<String> urls = nodes.stream().map(NodeProcess::url).toList();
+    clients.add(new WorkProcess(CheckedThinWork.class, release.thinClientJar().toString(), urls, folder));
     awaitWork();
   }
 
-  /** The program of level 1 must be killed. After SIGTERM it would tell the old client never to use its address again. */
-  private void replaceOldProgram(NodeProcess node) throws IOException {
-    if (level == Level.FIRST) {
-      node.kill();
-    } else {
-      node.stop();
-    }
-    startNewProgram(node);
-  }
-
-  private void startNewProgram(NodeProcess node) throws IOException {
+  private void restartWithNewProgram(NodeProcess node) throws IOException {
+    node.stop();
     awaitWork();
     forceSnapshots(node);
     node.start(node.id(), config);

@@ -15,7 +15,7 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Keeps Pekko's remoting from telling Java clients that the node stops. A client of level 1 would never send to this
  * address again, because it lacks the {@link Reconnector}. Remoting has no setting for this, but it tells no system that
- * it has quarantined. {@code RollingUpgradeTest} shows whether that still holds in a new version of Pekko.
+ * it has quarantined.
  */
 final class SilentStop {
   private SilentStop() {}

@@ -135,14 +135,21 @@ public final class NodeProcess implements AutoCloseable {
     Await.until(id + " is ready", () -> send("GET", "/readyz", "").statusCode() == 200);
   }
 
-  /** Waits until {@code /readyz} refuses with all of these texts, and the log has them too. */
-  public void awaitRefusal(String... texts) {
-    Await.until("%s is refused with %s".formatted(id, List.of(texts)), () -> {
+  /** Waits until {@code /readyz} refuses with all of these texts. */
+  public void awaitUnready(String... texts) {
+    Await.until("%s is unready with %s".formatted(id, List.of(texts)), () -> {
       HttpResponse<String> readiness = send("GET", "/readyz", "");
-      String logged = log();
-      return readiness.statusCode() == 503
-          && Arrays.stream(texts).allMatch(text -> readiness.body().contains(text) && logged.contains(text));
+      if (readiness.statusCode() != 503 || !Arrays.stream(texts).allMatch(readiness.body()::contains)) {
+        throw new IOException(readiness.statusCode() + " " + readiness.body());
+      }
+      return true;
     });
+  }
+
+  /** Like {@link #awaitUnready}, and the log has the texts too. */
+  public void awaitRefusal(String... texts) {
+    Await.until("%s logs %s".formatted(id, List.of(texts)), () -> Arrays.stream(texts).allMatch(log()::contains));
+    awaitUnready(texts);
   }
 
   /** Waits until this node's failure detector has these states, by node. */

@@ -10,19 +10,16 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A released commit with its jars. It is built from the git history once, and kept in the user's folder of caches.
  * {@code -Dflotilla.release.N=DIR} names a checkout of level N that is already built. That folder is only read.
  */
 public final class Release {
+  /** The releases that tests run. Of the others, only the recorded files are used. */
   private static final Map<Integer, String> COMMITS = Map.of(
       1, "83f65c3452d237054650eef01e52f3cae470310e",
       2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325", // version 1.0.0
-      3, "83e686ce424d76dc0d222f6512c37b355ad17da8", // version 1.1.0
-      4, "daed44dc6b636305bad00bbb4161d2d61e476423", // version 1.2.0
-      5, "7e9226ca608825927f6860012e89a8e45032d9ee", // version 1.3.0
       6, "60883731b7d6c159a8014941d7d306168ce60a67", // version 1.4.0
       7, "123268403e3d71ead3ff23e579079f479cc660a8"); // version 1.5.0
 
@@ -30,11 +27,6 @@ public final class Release {
 
   private Release(Path home) {
     this.home = home;
-  }
-
-  /** The levels whose commits are known. A commit cannot name itself, so the latest recorded level may be missing. */
-  public static Stream<Integer> levels() {
-    return COMMITS.keySet().stream().sorted();
   }
 
   /** The release of this level. Skips the calling test if the history does not have it, as in a shallow clone. */

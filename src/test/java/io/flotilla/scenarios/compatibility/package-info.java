@@ -25,8 +25,8 @@
  * data of each service, in snapshots and in the logs after them. That node's backups must still verify and restore.
  *
  * <p>{@code mvn test} checks the ledgers and the settings, and {@code mvn verify} the folders and backups. The area
- * {@code release} replays the exchanges and examples, upgrades a running cluster of each release, and builds a project that
- * imports the bill of materials. It builds each released commit once, into
+ * {@code release} replays the exchanges and examples, upgrades a running cluster of the last release and stopped clusters of older
+ * ones, and builds a project that imports the bill of materials. It builds each commit that it needs once, into
  * {@code ~/.cache/flotilla/releases} (or below {@code $XDG_CACHE_HOME}), which you can delete at any time. Without the git
  * history, those tests are skipped. {@code -Dflotilla.release.N=DIR} names a checkout of level N that is already built.
  */
