@@ -53,7 +53,9 @@ public record UpgradeStatus(SortedMap<String, Optional<NodeVersion>> nodes, Sort
 
   private static Optional<String> obstacle(String id, Optional<NodeVersion> node, int level) {
     if (node.isEmpty()) {
-      return Optional.of(id + " does not respond; start it with this version (if its data is lost, with an empty folder), or remove it");
+      // A removal needs the services' answers, so it does not work below the floor.
+      return Optional.of(id + " does not respond; start it with this version (if its data is lost, with an empty folder)"
+          + (level > Level.FLOOR ? ", or remove it" : ""));
     }
     if (node.get().highestLevel() < level) {
       return Optional.of(id + " runs an older version; upgrade it, or drain and remove it");
