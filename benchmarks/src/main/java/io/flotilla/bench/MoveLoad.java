@@ -67,9 +67,8 @@ final class MoveLoad {
     return timeline;
   }
 
-  /** A node of level 1 shows no kind, and has no kinds but these two. */
   private static boolean storesKeys(JsonNode group) {
-    return group.path("kind").asString(group.path("id").asString().equals("meta") ? "meta" : "kv").equals("kv");
+    return group.path("kind").asString().equals("kv");
   }
 
   private static String prefix(int shard) {

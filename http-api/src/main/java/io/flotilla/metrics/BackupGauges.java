@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The time of the last complete backup. Only nodes with a replica of {@code meta} have it, and only from level 3 on. */
+/** The time of the last complete backup. Only nodes with a replica of {@code meta} have it. */
 public final class BackupGauges implements GaugeRefresh {
   private static final long LIMIT_MILLIS = 900;
 

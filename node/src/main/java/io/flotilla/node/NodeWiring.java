@@ -140,7 +140,6 @@ final class NodeWiring {
       return Handover.run(node, running.admin());
     });
     links.ifPresent(on -> onStop(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-links", on::close));
-    SilentStop.register(system);
   }
 
   private void watchDelays(NodeContext node) {

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
     description = {"Shows each node's version, the cluster's level, and the next step of an upgrade.",
       "Converts the data of a stopped cluster if it has format 1."},
     footer = {"", "To upgrade, restart one node after another with the new version. Then run 'flotilla upgrade finish'. "
-        + "If Java clients of level 1 are connected, stop the nodes of level 1 with 'kill -9'; see CHANGELOG.md.", "",
+        + "That needs level 7. For an older cluster, stop all nodes, copy their folders, and start them with the new version.", "",
       "In a conversion, every key keeps its value, version and revision. The old folders stay next to the new ones, as "
           + "NAME.format-1. After a crash or Ctrl-C, rerun the command."})
 public final class UpgradeCommand implements Callable<Integer> {

@@ -43,7 +43,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <p>While no leader is known, requests wait, and the router asks all replicas whether they are the leader. It asks with a message of its own, and
  * does not send a waiting command to every replica. If one of them never replied, the outcome of that command would be unknown.
  *
- * <p>From level 5 on, a node's queries go to its own replica, and carry the group's {@link Floor}. If that replica refuses one or is late,
+ * <p>A node's queries go to its own replica, and carry the group's {@link Floor}. If that replica refuses one or is late,
  * the leader gets the group's queries: see {@link LocalFollowers}. That replica may also answer the node's commands, and the first
  * reply counts.
  *

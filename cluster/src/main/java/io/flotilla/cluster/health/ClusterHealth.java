@@ -29,7 +29,7 @@ public interface ClusterHealth {
         whyDisabled(answer, groupId).map(cause -> "%s cannot lead %s: %s".formatted(nodeId, groupId, cause)));
   }
 
-  /** Why the answering node's replica of the group cannot work, or will not for long. Nodes of an older release must still be able to lead. */
+  /** Why the answering node's replica of the group cannot work, or will not for long. */
   static Optional<String> whyDisabled(NodeAnswer<List<NodeCondition>> answer, String groupId) {
     return answer.isSilent() ? Optional.of("it does not respond")
         : answer.orElse(List.of()).stream().filter(condition -> condition.disables(groupId) || condition.isStopping())

@@ -148,7 +148,7 @@ public final class RecordStore {
     return tables.table(place.table());
   }
 
-  /** Refuses a job whose table or family does not exist. Below level 2, no table exists and no row can be read. */
+  /** Refuses a job whose table or family does not exist. */
   void requireExisting(TablePlace place) throws JobRefusedException {
     try {
       RowFilter filter = place.column().map(TableNames::checkColumn).map(RowFilter.NEWEST::withColumns).orElse(RowFilter.NEWEST);
