@@ -2,15 +2,11 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
-import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.sharding.ShardMap;
-import io.flotilla.codec.Level;
 import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.raft.machine.RecordStateMachine.Outcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,24 +20,22 @@ public final class RegistryChanges {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final RegistryClient meta;
-  private final LevelClient levels;
   private final RaftClock clock;
   private final OptionalLong asOf;
 
   public RegistryChanges(GroupClient groups, RaftClock clock) {
-    this(new RegistryClient(groups), new LevelClient(groups), clock, OptionalLong.empty());
+    this(new RegistryClient(groups), clock, OptionalLong.empty());
   }
 
-  private RegistryChanges(RegistryClient meta, LevelClient levels, RaftClock clock, OptionalLong asOf) {
+  private RegistryChanges(RegistryClient meta, RaftClock clock, OptionalLong asOf) {
     this.meta = meta;
-    this.levels = levels;
     this.clock = clock;
     this.asOf = asOf;
   }
 
   /** Each change is refused if its subject has changed since this number of the registry. See {@link RegistryCommand.AsOf}. */
   public RegistryChanges asOf(OptionalLong number) {
-    return new RegistryChanges(meta, levels, clock, number);
+    return new RegistryChanges(meta, clock, number);
   }
 
   /** The number that the operator has seen, or else the latest one. */
@@ -65,26 +59,7 @@ public final class RegistryChanges {
   }
 
   public CompletionStage<AdminReply> execute(RegistryCommand command) {
-    if (asOf.isEmpty()) {
-      return send(command);
-    }
-    RegistryCommand.AsOf dated = new RegistryCommand.AsOf(asOf.getAsLong(), command);
-    return with(levels.read(Registry.META), level -> level >= Level.FLOOR ? send(dated) : checkAndSend(dated));
-  }
-
-  /**
-   * An operator may have to remove a node before the raise to the floor, when the replicas cannot check the number yet. So this node
-   * does, which stops all late copies except those that it has already sent.
-   */
-  private CompletionStage<AdminReply> checkAndSend(RegistryCommand.AsOf dated) {
-    return with(read(), registry -> {
-      Outcome<Registry, RegistryReply> outcome = registry.apply(dated);
-      return outcome.next().number() == registry.number() ? AdminReply.of(Optional.of(outcome.reply())).now() : send(dated.command());
-    });
-  }
-
-  private CompletionStage<AdminReply> send(RegistryCommand command) {
-    return meta.execute(command, LIMIT).thenApply(AdminReply::of);
+    return meta.execute(asOf.isPresent() ? new RegistryCommand.AsOf(asOf.getAsLong(), command) : command, LIMIT).thenApply(AdminReply::of);
   }
 
   /** Executes the command. Then passes each new registry to {@code outcome}, as long as that returns {@link AdminReply.InProgress}. */

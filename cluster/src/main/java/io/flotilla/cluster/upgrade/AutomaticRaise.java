@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The raises that need no operator: of an old cluster to the floor, and of a new cluster to the highest level. Each node looks at its
@@ -20,8 +22,9 @@ public final class AutomaticRaise {
   /** Whether the raise has ended. */
   public enum Attempt { UNFINISHED, FINISHED }
 
-  private static final String NOT_ROLLING = ". Start all nodes with this version. For an upgrade without downtime, "
-      + "go back to the former version, and first finish the upgrade to 1.5.0";
+  private static final Logger LOG = LoggerFactory.getLogger(AutomaticRaise.class);
+  private static final String NOT_ROLLING =
+      ". The raise needs all nodes. For an upgrade without downtime, go back to the former version, and first finish the upgrade to 1.5.0";
 
   private final Upgrades upgrades;
   private final NodeGate gate;
@@ -86,9 +89,17 @@ public final class AutomaticRaise {
     return (isNew && foundsWithWitness ? upgrades.raiseBeforeFounding() : upgrades.raiseTo(wanted)).thenApply(reply -> {
       if (reply instanceof AdminReply.Conflict(var obstacle)) {
         // A new cluster also serves at the floor, as it does if one of its founders has the version before.
-        whyNotReady = level >= floor ? List.of() : List.of(tooLow + ": " + obstacle + (isNew ? "" : NOT_ROLLING));
+        report(level >= floor ? List.of() : List.of(tooLow + ": " + obstacle + (isNew ? "" : NOT_ROLLING)), isNew);
       }
       return reply instanceof AdminReply.Done;
     });
+  }
+
+  /** A new cluster's obstacles are no warning, because its nodes are just starting. */
+  private void report(List<String> reasons, boolean isNew) {
+    if (!isNew && !reasons.equals(whyNotReady)) {
+      reasons.forEach(reason -> LOG.warn("This node does not serve, because {}", reason));
+    }
+    whyNotReady = reasons;
   }
 }

@@ -52,13 +52,13 @@ public record UpgradeStatus(SortedMap<String, Optional<NodeVersion>> nodes, Sort
   }
 
   private static Optional<String> obstacle(String id, Optional<NodeVersion> node, int level) {
+    // A drain needs the services' answers, so it does not work below the floor.
+    String otherWay = level > Level.FLOOR ? ", or drain and remove it" : "";
     if (node.isEmpty()) {
-      // A removal needs the services' answers, so it does not work below the floor.
-      return Optional.of(id + " does not respond; start it with this version (if its data is lost, with an empty folder)"
-          + (level > Level.FLOOR ? ", or remove it" : ""));
+      return Optional.of(id + " does not respond; start it with this version (if its data is lost, with an empty folder)" + otherWay);
     }
     if (node.get().highestLevel() < level) {
-      return Optional.of(id + " runs an older version; upgrade it, or drain and remove it");
+      return Optional.of(id + " runs an older version; upgrade it" + otherWay);
     }
     return node.get().hasClusterId() ? Optional.empty()
         : Optional.of(id + " has not learned the cluster's id yet; try again, or see its /readyz");

@@ -21,18 +21,14 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
-import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.raft.machine.LevelProtocol;
-import io.flotilla.raft.machine.LeveledStateMachine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -96,10 +92,8 @@ class RegistryAdminTest {
   private RegistryAdmin admin(GroupClient groups) {
     GroupClient patient = request -> groups.send(request.kind() == GroupRequest.Kind.LONG_QUERY ? request
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
-    GroupClient leveled = request -> Arrays.equals(request.payload(), LevelProtocol.query())
-        ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
     NodeQuestions questions = new NodeQuestions(asking.system(), meta.contact("n1"), meta.directory, meta.actors, () -> 2);
-    return RegistryAdmin.of(questions, leveled, manager, _ -> isReachable, RaftClock.system(),
+    return RegistryAdmin.of(questions, patient, manager, _ -> isReachable, RaftClock.system(),
         _ -> Optional.empty(), new ScriptedHealth(), ChunkMeter.NO_CHUNKS);
   }
 
@@ -133,10 +127,6 @@ class RegistryAdminTest {
     assertThat(done(admin.transferLeadership("g1", "n2")))
         .isEqualTo(refusal != null ? new AdminReply.Conflict("n2 cannot lead g1: it " + refusal) : new AdminReply.Done());
     assertThat(done(admin.nodes())).extracting(node -> node.conditions().size()).containsExactly(0, 1, 0);
-  }
-
-  private GroupReply levelReply() {
-    return new GroupReply.Answered(new LeveledStateMachine(new RegistryStateMachine(), 2).query(LevelProtocol.query()).orElseThrow());
   }
 
   @AfterEach
@@ -277,18 +267,6 @@ class RegistryAdminTest {
     assertThat(done(admin.removeGroup("g1"))).isInstanceOf(AdminReply.Unavailable.class);
     admin = admin(_ -> CompletableFuture.completedFuture(new GroupReply.OutcomeUnknown()));
     assertThat(done(admin.removeGroup("g1"))).isInstanceOf(AdminReply.OutcomeUnknown.class);
-  }
-
-  @Test
-  void belowTheFloorTheNodeItselfRefusesALateRemoval() {
-    RegistryCommand add = new RegistryCommand.AddGroup("g2", nodes("n1"), "request", false);
-    meta.apply(add);
-    ClusterAdmin dated = admin.asOf(OptionalLong.of(done(new RegistryClient(meta.groups).read(PATIENCE)).orElseThrow().number()));
-    assertThat(done(dated.removeGroup("g2"))).isEqualTo(new AdminReply.Done());
-    meta.apply(new RegistryCommand.ReplicaRemoved("g2", "n1"));
-    assertThat(done(dated.removeGroup("g2"))).isEqualTo(new AdminReply.Done());
-    meta.apply(add);
-    assertThat(done(dated.removeGroup("g2"))).asString().contains("Conflict", "group g2 has changed");
   }
 
   @Test
