@@ -81,7 +81,7 @@ class BackupRestoreTest {
 
     assertThat(restore()).as(cli.err()).isZero();
     assertThat(requests).containsExactly(UNFINISHED, "GET /v1/backup/parts", "GET " + IMPORT, CONTINUE,
-        "POST /v1/restore/7/finish", "POST /v1/restore/open");
+        "POST /v1/restore/open", "POST /v1/restore/7/finish");
   }
 
   @Test

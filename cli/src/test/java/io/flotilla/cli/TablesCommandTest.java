@@ -52,10 +52,10 @@ class TablesCommandTest {
   }
 
   @Test
-  void aRepeatedDropSucceedsAtANodeWithoutIncarnations() {
-    assertThat(node.run(flotilla, "tables drop web", "200 {'name':'web'}", NO_ANSWER, NO_TABLE)).isZero();
+  void aRepeatedDropSucceedsIfTheTableIsGone() {
+    assertThat(node.run(flotilla, "tables drop web", table(7, FAMILIES), NO_ANSWER, NO_TABLE)).isZero();
 
-    assertThat(node.requests.getLast()).isEqualTo("DELETE /v1/tables/web");
+    assertThat(node.requests.getLast()).isEqualTo("DELETE /v1/tables/web 5");
   }
 
   @Test
