@@ -18,4 +18,4 @@ const item = ({ timeMillis, kind, text, seenBy }) => html.li(
 export const historyCard = history => card({ title: 'Events', about: 'Recent elections, moves and failures.' },
   history ? html.ol({ class: 'feed history', tabindex: 0, 'aria-label': 'Events' }, history.events.map(item))
     : empty('Events are unavailable'),
-  history?.complete === false && note('Until the upgrade is finished, only this node\'s events are shown.'));
+  history?.complete === false && note('Below level 7, only this node\'s events are shown.'));

@@ -23,7 +23,7 @@ export function busiest({ parameters }) {
     const about = `The busiest clients and keys of the last minute${nodes && `, on ${nodes}`}.`;
     return [heading('h1', { title: 'Top', about }), switches({ by, port }),
       missing(survey.silentNodes, 'No response within two seconds.'),
-      missing(survey.unaskedNodes, 'Until the upgrade is finished, each node shows only its own requests.'),
+      missing(survey.unaskedNodes, 'Below level 7, each node shows only its own requests.'),
       survey.ports.length > 0 ? traffic(survey, by) : nodes && noTraffic(port)];
   };
 }

@@ -62,7 +62,7 @@ class TopCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       top --port s3   | 200 {'nodes':[{'id':'n1'}]}   | 0 | No s3 requests in the last minute on n1.
-      top             | 200 {'unaskedNodes':['n2']}   | 0 | until 'flotilla upgrade finish', so ask each with --endpoint: n2.
+      top             | 200 {'unaskedNodes':['n2']}   | 0 | below level 7, so ask each with --endpoint: n2.
       top --json      | 200 {'ports':[]}              | 0 | {"ports":[]}
       top             | 404 {'outcome':'not-applied','missing':'route'} | 1 | runs an older version
       top --limit 101 | unused                        | 2 | --limit = 101: must be from 1 to 100

@@ -70,7 +70,7 @@ public final class TopCommand implements Callable<Integer> {
     return Stream.of(totals(top), table(top, "users", "USER"), table(top, "addresses", "ADDRESS"),
             table(top, "connections", "CONNECTION"), table(top, "prefixes", "KEY PREFIX"), throttled(top.path("throttled")),
             missing(top.path("silentNodes"), "Not counted (no response)"),
-            missing(top.path("unaskedNodes"), "Not counted until 'flotilla upgrade finish', so ask each with --endpoint"))
+            missing(top.path("unaskedNodes"), "Not counted below level 7, so ask each with --endpoint"))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining(System.lineSeparator().repeat(2)));
   }
 

@@ -52,17 +52,12 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     return new GroupRequest(groupId, kind, payload, other, waitsForRoom, reportsException);
   }
 
-  /** Whether a replica may answer while its group has no leader. */
-  public boolean needsNoLeader() {
-    return isStale() || kind == Kind.UNCONFIRMED_QUERY || kind == Kind.LONG_UNCONFIRMED_QUERY;
-  }
-
   boolean isCommand() {
     return kind == Kind.COMMAND || kind == Kind.RECLAIMING_COMMAND;
   }
 
   /** Whether any replica may answer. */
-  boolean isStale() {
+  public boolean isStale() {
     return kind == Kind.STALE_QUERY;
   }
 

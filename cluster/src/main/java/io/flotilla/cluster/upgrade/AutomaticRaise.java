@@ -4,6 +4,7 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.host.NodeGate;
+import io.flotilla.persistence.FolderLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -88,17 +89,19 @@ public final class AutomaticRaise {
     }
     return (isNew && foundsWithWitness ? upgrades.raiseBeforeFounding() : upgrades.raiseTo(wanted)).thenApply(reply -> {
       if (reply instanceof AdminReply.Conflict(var obstacle)) {
-        // A new cluster also serves at the floor, as it does if one of its founders has the version before.
-        report(level >= floor ? List.of() : List.of(tooLow + ": " + obstacle + (isNew ? "" : NOT_ROLLING)), isNew);
+        report(tooLow + ": " + obstacle);
       }
       return reply instanceof AdminReply.Done;
     });
   }
 
-  /** A new cluster's obstacles are no warning, because its nodes are just starting. */
-  private void report(List<String> reasons, boolean isNew) {
-    if (!isNew && !reasons.equals(whyNotReady)) {
-      reasons.forEach(reason -> LOG.warn("This node does not serve, because {}", reason));
+  /** A new folder's obstacles are no warning, because its cluster may be just starting. */
+  private void report(String obstacle) {
+    FolderLevel folder = gate.folder();
+    boolean isOld = folder.creatorLevel() < upgrades.highestLevel();
+    List<String> reasons = List.of(isOld && folder.level() < floor ? obstacle + NOT_ROLLING : obstacle);
+    if (isOld && !reasons.equals(whyNotReady)) {
+      LOG.warn("This node does not serve, because {}", reasons.getFirst());
     }
     whyNotReady = reasons;
   }

@@ -54,26 +54,32 @@ public final class LevelGuard implements GroupClient {
     return raised.contains(request.groupId()) || worksAtAnyLevel(request) ? groups.send(request) : hold(request);
   }
 
-  /** The raise itself needs the levels and the registry, and an operator needs the access list. */
+  /**
+   * The raise itself needs the levels and the registry, and an operator needs the access list. A stale query must also work at the last
+   * node after a restart, whose replica may lack the raise until a leader commits it again. So each machine answers queries at any level.
+   */
   private static boolean worksAtAnyLevel(GroupRequest request) {
-    return LevelProtocol.isTagged(request.payload()) || (request.groupId().equals(Registry.META)
-        && MetaSection.of(request.payload()).filter(section -> section != MetaSection.ACCESS).isEmpty());
+    if (request.isStale() || LevelProtocol.isTagged(request.payload())) {
+      return true;
+    }
+    return request.groupId().equals(Registry.META) && MetaSection.of(request.payload()).orElse(MetaSection.ACCESS) == MetaSection.ACCESS;
   }
 
   private CompletionStage<GroupReply> hold(GroupRequest request) {
     Held waiting = new Held(request, time.nanos() + request.limit().toNanos(), new CompletableFuture<>());
     synchronized (this) {
+      if (raised.contains(request.groupId())) {
+        return groups.send(request); // Otherwise the caller's next request could overtake this one.
+      }
       held.computeIfAbsent(request.groupId(), _ -> new LinkedHashSet<>()).add(waiting);
     }
     askLevel(waiting);
     return waiting.released.thenCompose(reply -> reply);
   }
 
-  /** A request that needs no leader must not wait for one here. */
   private void askLevel(Held waiting) {
     GroupRequest request = waiting.request;
-    Kind kind = request.needsNoLeader() ? Kind.STALE_QUERY : Kind.QUERY;
-    var question = new GroupRequest(request.groupId(), kind, LevelProtocol.query(), time.until(waiting.untilNanos), request.waitsForRoom());
+    var question = new GroupRequest(request.groupId(), Kind.QUERY, LevelProtocol.query(), time.until(waiting.untilNanos), request.waitsForRoom());
     Background.watch("A question for a group's level", groups.send(question).thenAccept(reply -> onLevel(waiting, reply)));
   }
 

@@ -72,10 +72,10 @@ class LevelGuardTest {
   }
 
   @Test
-  void aStaleQueryNeedsNoLeader() {
+  void aStaleQueryIsNotHeld() {
     var _ = send("g1", Kind.STALE_QUERY, 1);
 
-    assertThat(sent.getFirst().request.kind()).isEqualTo(Kind.STALE_QUERY);
+    assertThat(firstBytes()).containsExactly(1);
   }
 
   @Test

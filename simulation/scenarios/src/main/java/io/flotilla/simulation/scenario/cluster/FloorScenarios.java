@@ -4,7 +4,9 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.world.LinkConditions;
@@ -79,13 +81,15 @@ final class FloorScenarios {
     cluster.expectAllWrites("n1", LIMIT);
   }
 
-  /** n1 says why it is not ready, serves nothing, and has changed no folder. */
+  /** n1 says why it is not ready, serves only stale reads, and has changed no folder. */
   private void expectObstacle(String obstacle) {
     world.advance(SEVERAL_ATTEMPTS);
     List<String> reasons = cluster.whyNotReady("n1");
     require(reasons.stream().anyMatch(reason -> reason.contains(obstacle)), LAW, "n1 must report '%s': %s", obstacle, reasons);
     KvReply reply = world.kernel().await(cluster.client("n1").put("held", new byte[1]));
     require(reply instanceof KvReply.Unavailable, LAW, "below the floor, a write gets %s", reply);
+    KvReply stale = world.kernel().await(cluster.client("n1").execute(new KvRequest.Get(Key.of("old/0"), KvRequest.Consistency.STALE)));
+    require(stale instanceof KvReply.Found, LAW, "below the floor, a stale read gets %s", stale);
     require(world.nodes().stream().allMatch(node -> folderLevelOf(node) == oldLevel), LAW, "a node can no longer go back");
   }
 
