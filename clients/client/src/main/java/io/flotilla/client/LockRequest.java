@@ -183,7 +183,7 @@ final class LockRequest {
         .with("value", wish.value()).with("queue", wish.queues()));
     return Request.write(waits ? "lock.wait" : ACQUIRE, "lock '" + wish.name() + "'",
             waits ? message.withParameter("wait", Text.of(POLL)) : message, LockRequest::tokenIn)
-        .withStamp(stamp).longPoll(waits ? POLL : Duration.ZERO).expecting(wish.queues() ? 0 : 409);
+        .withStamp(stamp).longPoll(waits ? POLL : Duration.ZERO).oneOfMany().expecting(wish.queues() ? 0 : 409);
   }
 
   private static OptionalLong tokenIn(Answer answer) {

@@ -75,7 +75,7 @@ public final class Watch implements AutoCloseable {
   private static Request<Events> request(Topic topic, Optional<String> after, Duration wait) {
     Message message = topic.message().withParameter("wait", Text.of(wait));
     return Request.read(wait.isZero() ? "watch.start" : "watch.wait", "watch of " + topic,
-        after.map(id -> message.withParameter("after", id)).orElse(message), Events::in).longPoll(wait);
+        after.map(id -> message.withParameter("after", id)).orElse(message), Events::in).longPoll(wait).oneOfMany();
   }
 
   /** The listener has handled all events up to this id. A later watch can continue after it, also in another process. */

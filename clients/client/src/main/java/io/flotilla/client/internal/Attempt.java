@@ -38,8 +38,8 @@ final class Attempt {
     return request.line.isPresent();
   }
 
-  boolean isLongPoll() {
-    return request.wait.isPositive();
+  boolean isVirtual() {
+    return request.isOneOfMany && request.wait.isPositive();
   }
 
   /** Without the stamp. */

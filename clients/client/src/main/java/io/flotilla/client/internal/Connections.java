@@ -11,8 +11,9 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 
 /**
- * The connections to one URL. Each has a thread, which is virtual for long polls, because a program may have thousands of watches. Other
- * calls use other connections. Otherwise an application that occupies all carriers could delay the renewal of a lease. Thread-safe.
+ * The connections to one URL. Each has a thread, which is virtual for watches and lock waiters, because a program may have
+ * thousands. Other calls use other connections. Otherwise an application that occupies all carriers could delay the renewal of a lease
+ * or of a cache's hold. Thread-safe.
  */
 final class Connections {
   private final URI url;
@@ -23,7 +24,7 @@ final class Connections {
   private final Executor threads;
   /** The last one was used last, so the others can reach their idle limit. */
   private final Deque<Connection> idle = new ArrayDeque<>();
-  private final Deque<Connection> idleForLongPolls = new ArrayDeque<>();
+  private final Deque<Connection> idleVirtual = new ArrayDeque<>();
   private boolean isClosed;
 
   Connections(URI url, Tokens tokens, Optional<SSLContext> tls, Executor threads) {
@@ -69,17 +70,17 @@ final class Connections {
   }
 
   /** Sends on an idle connection, or on a new one. Does not block. */
-  void send(Exchange exchange, boolean isLongPoll) {
+  void send(Exchange exchange, boolean isVirtual) {
     Connection connection;
     boolean isNew;
     synchronized (this) {
-      isNew = idle(isLongPoll).isEmpty();
-      connection = isNew ? new Connection(this, isLongPoll) : idle(isLongPoll).removeLast();
+      isNew = idle(isVirtual).isEmpty();
+      connection = isNew ? new Connection(this, isVirtual) : idle(isVirtual).removeLast();
       connection.exchange = Optional.of(exchange);
     }
     if (!isNew) {
       connection.send(exchange);
-    } else if (isLongPoll) {
+    } else if (isVirtual) {
       Thread.ofVirtual().name("flotilla-client-poll").start(() -> connection.run(exchange));
     } else {
       threads.execute(() -> connection.run(exchange));
@@ -87,7 +88,7 @@ final class Connections {
   }
 
   private Deque<Connection> idle(boolean isForLongPolls) {
-    return isForLongPolls ? idleForLongPolls : idle;
+    return isForLongPolls ? idleVirtual : idle;
   }
 
   /** The connection's exchange has ended. Returns false if the connection is no longer needed. */
@@ -109,7 +110,7 @@ final class Connections {
 
   /** Behind a load balancer, a lost machine leaves idle connections that are open but dead. So call this after a silence. */
   synchronized void closeIdle() {
-    for (Deque<Connection> connections : List.of(idle, idleForLongPolls)) {
+    for (Deque<Connection> connections : List.of(idle, idleVirtual)) {
       connections.forEach(Connection::close);
       connections.clear();
     }

@@ -56,7 +56,7 @@ final class Endpoint {
       public void onEnd(Head head, byte[] body, int length) {
         // No other call waits for this connection, so its thread may run the callbacks, unless it is virtual.
         callbacks.collect(() -> attempt.answer(Answer.of(head, body, length)),
-            attempt.isLongPoll() ? connections.threads() : Runnable::run);
+            attempt.isVirtual() ? connections.threads() : Runnable::run);
       }
 
       @Override
@@ -64,7 +64,7 @@ final class Endpoint {
         attempt.fail(error);
       }
     });
-    connections.send(exchange, attempt.isLongPoll());
+    connections.send(exchange, attempt.isVirtual());
     attempt.whenWithdrawn(exchange::abort);
   }
 

@@ -23,6 +23,7 @@ public final class Request<T> {
   Duration silence = USUAL_SILENCE;
   boolean isRepeatable = true;
   boolean isUrgent;
+  boolean isOneOfMany;
   boolean isRelease;
   boolean triesEachUrlOnce;
 
@@ -95,6 +96,12 @@ public final class Request<T> {
   public Request<T> longPoll(Duration limit) {
     wait = limit;
     return urgent();
+  }
+
+  /** A program may have thousands of these in progress, and no deadline depends on one. So it waits on a virtual thread. */
+  public Request<T> oneOfMany() {
+    isOneOfMany = true;
+    return this;
   }
 
   /** The request waits for no others. Otherwise a burst of writes could delay a renewal until its lease ends. */
