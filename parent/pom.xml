@@ -70,6 +70,7 @@
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring.version>7.1.1</spring.version>
     <spring-integration.version>7.2.1</spring-integration.version>
+    <!-- For the blocks of the guide to Spring. Maven cannot resolve this artifact in the version of the core. -->
     <shedlock-spring.version>7.12.0</shedlock-spring.version>
     <spark.version>4.3.0</spark.version>
     <hadoop.version>3.5.0</hadoop.version>
