@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BlobSettingTest {
   @ParameterizedTest
-  @CsvSource({"on, 1, true", "off, 6, false", "auto, 5, false", "auto, 6, true"})
+  @CsvSource({"on, 1, true", "off, 7, false", "auto, 6, false", "auto, 7, true"})
   void blobFilesFollowTheSettingAndTheLevel(String setting, int level, boolean isOn) {
     Config config = ConfigFactory.parseString("flotilla.persistence.blob-files = " + setting).withFallback(ConfigFactory.load());
 
