@@ -59,7 +59,8 @@
     <archunit.version>1.5.1</archunit.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <!-- Maven cannot resolve the later ones. -->
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <httpclient.version>5.7</httpclient.version>
     <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
