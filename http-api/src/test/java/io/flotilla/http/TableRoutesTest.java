@@ -119,18 +119,6 @@ class TableRoutesTest {
   }
 
   @Test
-  void level2DropsATable() {
-    try (TestServer old = new TestServer("")) {
-      old.group.useLevel(2);
-      send(old, "PUT", "web", WEB);
-      assertThat(send(old, "POST", "web/rows/a", SET).statusCode()).isEqualTo(200);
-
-      assertThat(send(old, "DELETE", "web", "").statusCode()).isEqualTo(200);
-      assertThat(keys(old, "tables/")).isEmpty();
-    }
-  }
-
-  @Test
   void theLongestAgeMayBeGivenInMilliseconds() {
     assertThat(expect(201, "PUT", "old", "{'families':{'a':{'maxAge':'3153600000000ms'}}}")).contains("'36500d'");
     expect(400, "PUT", "old", "{'families':{'a':{'maxAge':'9999999999999d'}}}");

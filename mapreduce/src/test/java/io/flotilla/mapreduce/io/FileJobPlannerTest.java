@@ -86,7 +86,7 @@ class FileJobPlannerTest {
   void anOlderNodeCannotPassOnCodeAsAParameter(String job, String option) {
     JobSpec spec = new JobSpec(job, List.of(folder + "/in/*"), folder + "/out", 1, new TreeMap<>(Map.of(JobOptions.MARK + option, "/bin/cat")),
         Optional.empty());
-    assertThatThrownBy(() -> planner.plan(spec, 1)).isInstanceOf(JobRefusedException.class).hasMessageContaining("upgrade");
+    assertThatThrownBy(() -> planner.plan(spec, 1)).isInstanceOf(JobRefusedException.class).hasMessageContaining("submit it again");
   }
 
   @Test

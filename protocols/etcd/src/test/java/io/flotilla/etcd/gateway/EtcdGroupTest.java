@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.codec.Level;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdCommand;
 import io.flotilla.etcd.store.EtcdMachine;
@@ -16,15 +17,13 @@ import io.flotilla.etcd.store.Transaction;
 import io.flotilla.etcd.store.Write;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class EtcdGroupTest {
-  @ParameterizedTest
-  @CsvSource({"4, Executed", "5, Refused"})
-  void aRestrictedWriteHasTheEffectOfTheGroupsLevel(int level, String outcome) {
+  @Test
+  void aRestrictedWriteMayNotUseALeaseWithForeignKeys() {
     EtcdMachine machine = new EtcdMachine(PageLimits.USUAL);
-    machine.useLevel(level);
+    machine.useLevel(Level.FLOOR);
     GroupClient leader = request -> completedFuture(new GroupReply.Answered(
         machine.commandCheck().refusalOf(request.payload()).orElseGet(() -> machine.apply(1, 0, request.payload()))));
     byte[] foreign = {1};
@@ -36,6 +35,6 @@ class EtcdGroupTest {
         .send(new EtcdCommand.Batch(1, 1, Bounds.USUAL, writes), true).toCompletableFuture().join();
 
     assertThat(((EtcdReply.Outcomes) reply).outcomes()).map(each -> each.getClass().getSimpleName())
-        .containsExactly("Accepted", "Executed", outcome);
+        .containsExactly("Accepted", "Executed", "Refused");
   }
 }
