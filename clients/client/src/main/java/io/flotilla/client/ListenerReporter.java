@@ -62,14 +62,12 @@ final class ListenerReporter implements Reporter {
 
     @Override
     public void end(Throwable failure) {
-      if (failure == null) {
-        endOnce(Outcome.SUCCESS, Optional.empty());
-      } else if (failure instanceof ConditionFailedException) {
-        endOnce(Outcome.CONDITION_FAILED, Optional.empty());
-      } else if (failure instanceof FlotillaException error) {
-        endOnce(error instanceof NotAppliedException ? Outcome.NOT_APPLIED : Outcome.UNKNOWN, Optional.of(error));
-      } else {
-        cancel();
+      switch (failure) {
+        case null -> endOnce(Outcome.SUCCESS, Optional.empty());
+        case ConditionFailedException _ -> endOnce(Outcome.CONDITION_FAILED, Optional.empty());
+        case NotAppliedException error -> endOnce(Outcome.NOT_APPLIED, Optional.of(error));
+        case FlotillaException error -> endOnce(Outcome.UNKNOWN, Optional.of(error));
+        default -> cancel();
       }
     }
 

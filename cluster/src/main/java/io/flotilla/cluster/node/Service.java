@@ -4,7 +4,6 @@ import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.DrainCheck;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.quota.MeteredStore;
-import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Collections;
 import java.util.List;
