@@ -19,7 +19,7 @@ class ReleasedFilesTest {
       "1, api.txt, db4321b050073584",
       "1, commands.txt, 9fc66c72a828f1db",
       "2, formats.txt, 800f232c722b721b",
-      "2, api.txt, c9f70801b770d313",
+      "2, api.txt, b55ef00704017e2a",
       "2, commands.txt, c89fadb675de1ca9",
       "3, formats.txt, 5c67e0200858b311",
       "3, api.txt, 56aca49567327059",

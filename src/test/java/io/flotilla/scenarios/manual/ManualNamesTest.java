@@ -34,7 +34,7 @@ class ManualNamesTest {
   private static final Set<String> EXCEPTIONS = Set.of(
       "AOTCompileEagerly", "Tier2ProfileDelayFactor", // the JVM
       "AppendingTransformer", "AsyncAppender", "neverBlock", "EventSourcedBehavior", "TreePMap", // libraries
-      "KeepAliveLockProvider", "lockAtLeastFor", "pure-sasl",
+      "KeepAliveLockProvider", "lockAtLeastFor", "pure-sasl", "url-connection-client",
       "Downgrade", "RangeStream", "etcdHighCommitDurations", "SessionClosedRequireAuth", // etcd and ZooKeeper
       "CanonicalRequestBytes", "StringToSignBytes", "Language", "strict-origin", // S3 and HTTP
       "etcd.external", "requiredDuringSchedulingIgnoredDuringExecution", "ReadWritePaths", // Kubernetes and systemd

@@ -91,8 +91,11 @@ final class DeletedGroup {
   }
 
   private void expectCommandsToWaitForTheRaise() {
-    Result early = world.kernel().await(services.get(CLIENT).client(NAME).propose(TallyMachine.command(0, 0), Duration.ofSeconds(5)));
-    require(early instanceof Result.NotApplied, "Levels", "before the raise of the new group, a command gets %s", early);
+    CompletionStage<Result> early = services.get(CLIENT).client(NAME).propose(TallyMachine.command(0, 0), Duration.ofSeconds(5));
+    world.advance(Duration.ofSeconds(4));
+    require(!early.toCompletableFuture().isDone(), "Levels", "a command does not wait for the raise of the new group");
+    Result result = world.kernel().await(early);
+    require(result instanceof Result.NotApplied, "Levels", "before the raise of the new group, a command gets %s", result);
     world.nodes().forEach(Node::resume);
   }
 

@@ -53,13 +53,16 @@ public final class IdentityScenarios {
 
     ClusterSimulation cluster = earlier.foreign("n1", "n2", "n3");
     start(world, cluster, level);
-    write(cluster, "n1", "before");
     world.advance(SEVERAL_ROUNDS);
-    world.nodes().forEach(Node::crash);
+    write(cluster, "n1", "before");
+    n3.crash();
     Runnable putOwnFolderBack = n3.disk().takeOut();
-    for (String node : List.of("n1", "n2")) {
-      cluster.install(node, Installation.of(node));
-      world.node(node).start();
+    if (level < Level.HIGHEST) {
+      for (String node : List.of("n1", "n2")) {
+        world.node(node).crash();
+        cluster.install(node, Installation.of(node));
+        world.node(node).start();
+      }
     }
     world.advance(SEVERAL_ROUNDS);
     putEarlierFolderBack.run();

@@ -55,7 +55,8 @@ public final class UpgradeScenarios {
         new Scenario("UP7", "FollowerCommitsARaise", world -> new OfferedRaiseScenario(world).play()),
         new Scenario("UP8", "TopNamesMissingNodes", world -> new TopScenario(world).play()),
         new Scenario("UP9", "RaiseToTheFloor", world -> new FloorScenarios(world).raise()),
-        new Scenario("UP10", "RollingUpgradeBelowTheFloor", world -> new FloorScenarios(world).refuseRollingUpgrade()));
+        new Scenario("UP10", "RollingUpgradeBelowTheFloor", world -> new FloorScenarios(world).refuseRollingUpgrade()),
+        new Scenario("UP11", "MoveDuringFinish", UpgradeScenarios::moveDuringFinish));
   }
 
   /** The nodes get the new program one by one, and one goes back and forth. After {@code finish}, no old program takes part. */
@@ -166,6 +167,26 @@ public final class UpgradeScenarios {
     world.kernel().await(new LevelClient(cluster.groups("n1")).raise(Registry.META, Level.HIGHEST));
     world.node("n3").start();
     expectAllRaised(world, cluster);
+    cluster.expectAllWrites("n2", LIMIT);
+  }
+
+  /** A shard moves from a group that has been raised to one that has not. */
+  private static void moveDuringFinish(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0).config("flotilla.cluster.balance = off");
+    world.nodes().forEach(node -> node.disk().folderLevel(Level.FLOOR));
+    world.nodes().forEach(Node::start);
+    write(cluster, "n1", "first");
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g2", new TreeSet<>(THREE)));
+    expectLevel(world, cluster, Level.FLOOR);
+
+    for (Node node : world.nodes()) {
+      node.pause(Upgrader.NAME);
+      node.disk().folderLevel(Level.FLOOR).raiseTo(Level.HIGHEST);
+    }
+    LevelClient levels = new LevelClient(cluster.groups("n1"));
+    List.of(Registry.META, "g1").forEach(group -> world.kernel().await(levels.raise(group, Level.HIGHEST)));
+    cluster.expectDone(LIMIT, () -> cluster.shards("n1").move("s1", "g2"));
+    world.nodes().forEach(Node::resume);
     cluster.expectAllWrites("n2", LIMIT);
   }
 
