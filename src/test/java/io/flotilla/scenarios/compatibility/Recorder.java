@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <li>In a later commit, add the released one to {@code Release}. Only then do tests run its own jars.
  * <li>Before anything new is stored or sent, raise {@code Level.HIGHEST} and the version. A feature names its own level,
  *     never {@code Level.HIGHEST}.
+ * <li>Raise {@code Level.FLOOR} to N. Delete the second paths that {@code LevelFloorTest} then lists, and name the release in
+ *     {@code AutomaticRaise} and in {@code docs/upgrade.md}.
  * </ol>
  */
 class Recorder {
