@@ -107,7 +107,7 @@ final class GoldenFolder {
   /** The recorded questions with their answers, except the one for the level, which an upgrade changes. */
   static List<Exchange> questions(int level) throws IOException {
     // From level 7 on, a listing shows the id of the same upload with a prefix.
-    String recorded = Files.readString(Levels.file(level, ANSWERS)).replaceAll("(<Upload><Key>\\w+</Key><UploadId>)(?=\\d)", "$1Id.");
+    String recorded = Files.readString(Levels.file(level, ANSWERS)).replaceAll("(\\?uploads\".*<UploadId>)(?=\\d)", "$1Id.");
     return Exchange.parseAll(recorded).stream()
         .filter(question -> !question.title().equals("GET /v1/cluster/upgrade")).toList();
   }

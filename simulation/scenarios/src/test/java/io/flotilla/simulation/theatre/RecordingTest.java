@@ -30,7 +30,7 @@ class RecordingTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       PLAY   | a write (put x = "1")
-      TF4    | move shard: shard s2, group g2
+      TF4    | move shard: shard s6, group g2
       SWARM1 | The disk of n1 has enough space, and a write takes up to 0.2 ms.
       """)
   void eachTextHasADescriptionWithoutJavaNotationOrHex(String id, String example) {
