@@ -32,6 +32,9 @@ class GoldenBackupTest {
     try (SingleNode node = new SingleNode(target, level); Player player = node.player()) {
       GoldenFolder.backup(node, target, "restore ../" + backup);
       for (Exchange recorded : GoldenFolder.questions(level)) {
+        if (level == 2 && recorded.title().startsWith("GET /v1/registers/")) {
+          continue; // The backups of 1.0.0 have no registers.
+        }
         if (recorded.title().equals("GET /v1/quotas")) {
           assertThat(limitsIn(bodyOf(recorded, player))).isNotEmpty().isEqualTo(limitsIn(recorded.answer().path("body")));
         } else if (KEPT.matcher(recorded.title()).matches() && recorded.headers().isEmpty()) {
