@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectMapper;
@@ -66,6 +67,11 @@ record Exchange(String request, String command, String s3Key, String kill, Map<S
 
   String title() {
     return request != null ? request : command;
+  }
+
+  Exchange withVarying(String field) {
+    List<String> all = Stream.concat(varies.stream(), Stream.of(field)).toList();
+    return new Exchange(request, command, s3Key, kill, headers, body, files, until, keep, words, all, answer);
   }
 
   Exchange withAnswer(JsonNode next) {
