@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.CommitDelay;
 import io.flotilla.persistence.segment.EventWrite;
 import io.flotilla.persistence.segment.SegmentLog;
 import java.util.ArrayList;
@@ -9,8 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -20,7 +24,8 @@ import org.rocksdb.WriteBatch;
  * which needs only one sync. A batch is for one of the two. All changes take effect in the order in which they were queued.
  *
  * <p>Only one batch is written at a time, as a task of the executor. On a node, the journal actor and this writer share one thread. Messages that
- * arrive during a sync are handled after it, and their writes form the next batch.
+ * arrive during a sync are handled after it, and their writes form the next batch. After a slow sync, that batch waits for the
+ * {@link CommitDelay}.
  */
 final class GroupSyncWriter {
   /** A change to the database. Its methods run on the writer's thread. */
@@ -56,15 +61,24 @@ final class GroupSyncWriter {
   }
 
   private final RocksDatabase database;
-  private final Executor executor;
+  private final LongSupplier clockNanos;
+  private final LongFunction<Executor> executorAfterNanos;
   private final Queue<Work> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
   private volatile LongConsumer onSynced = _ -> { };
+  private volatile long nextBatchNanos;
 
   GroupSyncWriter(RocksDatabase database, Executor executor) {
+    this(database, System::nanoTime,
+        nanos -> nanos > 0 ? CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor) : executor);
+  }
+
+  GroupSyncWriter(RocksDatabase database, LongSupplier clockNanos, LongFunction<Executor> executorAfterNanos) {
     this.database = database;
-    this.executor = executor;
+    this.clockNanos = clockNanos;
+    this.executorAfterNanos = executorAfterNanos;
+    nextBatchNanos = clockNanos.getAsLong();
   }
 
   /**
@@ -96,8 +110,12 @@ final class GroupSyncWriter {
   private void enqueue(Work work) {
     queue.add(work);
     if (queued.getAndIncrement() == 0) {
-      executor.execute(this::writeBatch);
+      scheduleBatch();
     }
+  }
+
+  private void scheduleBatch() {
+    executorAfterNanos.apply(Math.max(0, nextBatchNanos - clockNanos.getAsLong())).execute(this::writeBatch);
   }
 
   /** Completed once all earlier operations are written. Reads after that see them. */
@@ -131,7 +149,7 @@ final class GroupSyncWriter {
       taken.forEach(work -> work.done().completeExceptionally(e));
     } finally {
       if (queued.addAndGet(-taken.size()) > 0) {
-        executor.execute(this::writeBatch);
+        scheduleBatch();
       }
     }
   }
@@ -142,14 +160,17 @@ final class GroupSyncWriter {
   }
 
   private void writeEvents(Appending first, List<Work> taken) {
-    long startedNanos = System.nanoTime();
+    long startedNanos = clockNanos.getAsLong();
     long bytes = add(first);
     while (bytes < MAX_GROUP_BYTES && queue.peek() instanceof Appending next) {
       takeNext(taken);
       bytes += add(next);
     }
     first.segments.sync();
-    onSynced.accept(System.nanoTime() - startedNanos);
+    long syncNanos = clockNanos.getAsLong() - startedNanos;
+    onSynced.accept(syncNanos);
+    // After a full batch, the disk's bandwidth is the limit.
+    nextBatchNanos = startedNanos + syncNanos + (bytes < MAX_GROUP_BYTES ? CommitDelay.nanosAfter(syncNanos) : 0);
     taken.forEach(work -> work.done().complete(null));
   }
 
@@ -206,9 +227,9 @@ final class GroupSyncWriter {
 
   private void commit(WriteBatch batch, List<Pending> operations) {
     if (batch.count() > 0) {
-      long startedNanos = System.nanoTime();
+      long startedNanos = clockNanos.getAsLong();
       database.write(batch);
-      onSynced.accept(System.nanoTime() - startedNanos);
+      onSynced.accept(clockNanos.getAsLong() - startedNanos);
     }
     operations.forEach(it -> it.operation.onWritten());
     operations.forEach(it -> it.done.complete(null));

@@ -1,17 +1,25 @@
 package io.flotilla.persistence.rocksdb;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.persistence.rocksdb.GroupSyncWriter.Operation;
+import io.flotilla.persistence.segment.EventWrite;
+import io.flotilla.persistence.segment.SerializedEvent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.WriteBatch;
 
 /** The writer's executor is a queue, and the test runs its tasks. So the batches do not depend on timing. */
@@ -108,6 +116,28 @@ class GroupSyncWriterTest {
     runAll();
     assertThat(first).isCompletedExceptionally();
     assertThat(second).isCompletedExceptionally();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 10, 0", "160, 10, 10", "5000, 10, 20", "160, 5000000, 0"})
+  void theBatchAfterASlowSyncWaitsUnlessTheLastOneWasFull(long syncMillis, int eventBytes, long delayMillis) {
+    AtomicLong clockNanos = new AtomicLong();
+    AtomicLong tickNanos = new AtomicLong();
+    List<Long> delaysNanos = new ArrayList<>();
+    try (JournalFiles files = JournalFiles.open(new PersistenceSettings(directory.resolve("log"), true, 1 << 20, 0), 8 << 20, false)) {
+      writer = new GroupSyncWriter(files.database(), () -> clockNanos.addAndGet(tickNanos.get()), nanos -> {
+        delaysNanos.add(nanos);
+        return tasks::add;
+      });
+      var _ = writer.append(files.segments(), List.of(new EventWrite("g1", List.of(new SerializedEvent(1, VALUE, new byte[eventBytes])))));
+      tickNanos.set(MILLISECONDS.toNanos(syncMillis));
+      runAll();
+      tickNanos.set(0);
+      CompletableFuture<Void> next = put("a");
+      runAll();
+      assertThat(next).isCompleted();
+    }
+    assertThat(delaysNanos).containsExactly(0L, MILLISECONDS.toNanos(delayMillis));
   }
 
   private CompletableFuture<Void> put(String key) {

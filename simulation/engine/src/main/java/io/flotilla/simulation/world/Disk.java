@@ -1,5 +1,6 @@
 package io.flotilla.simulation.world;
 
+import io.flotilla.persistence.CommitDelay;
 import io.flotilla.persistence.ContentWithFiles;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
@@ -69,6 +70,8 @@ public final class Disk {
   private LongSupplier syncNanos = () -> 0;
   /** So many of the next tasks have already waited for a slow sync. */
   private int syncedTasks;
+  private long commitDelayNanos;
+  private long nextSyncNanos;
   private CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
   /** A snapshot on the disk. */
@@ -333,11 +336,19 @@ public final class Disk {
   }
 
   private void doNextLater() {
+    boolean isWrite = tasks.getFirst().isWrite;
+    if (isWrite && syncedTasks == 0 && world.nowNanos() < nextSyncNanos) {
+      unlessCrashed(nextSyncNanos - world.nowNanos(), this::doNextLater);
+    } else {
+      unlessCrashed((isWrite ? conditions.write() : conditions.read()).nanos(random) + maybeSync(), this::doNext);
+    }
+  }
+
+  private void unlessCrashed(long delayNanos, Runnable action) {
     long before = crashes;
-    Delay delay = tasks.getFirst().isWrite ? conditions.write() : conditions.read();
-    afterDelayAndThaw(delay.nanos(random) + maybeSync(), () -> {
+    afterDelayAndThaw(delayNanos, () -> {
       if (crashes == before) {
-        doNext();
+        action.run();
       }
     });
   }
@@ -348,10 +359,15 @@ public final class Disk {
       return 0;
     }
     syncedTasks = tasks.size();
-    return syncNanos.getAsLong();
+    long nanos = syncNanos.getAsLong();
+    commitDelayNanos = CommitDelay.nanosAfter(nanos);
+    return nanos;
   }
 
   private void doNext() {
+    if (syncedTasks == 1) {
+      nextSyncNanos = world.nowNanos() + commitDelayNanos;
+    }
     syncedTasks = Math.max(0, syncedTasks - 1);
     Task task = tasks.removeFirst();
     if (!tasks.isEmpty()) {

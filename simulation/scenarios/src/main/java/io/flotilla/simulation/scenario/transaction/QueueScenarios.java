@@ -56,7 +56,8 @@ public final class QueueScenarios {
         TransactionStory.of("TQ16", "TooManyWaitersPause", 3, QueueScenarios::tooManyWaiters),
         TransactionStory.withForwarding("TQ17", "HotKeysOfAllNodesShareOneQueue", 3, QueueScenarios::oneCoordinator),
         TransactionStory.withForwarding("TQ18", "ForwardedBatchIsAppliedOnce", 4, QueueScenarios::lostCoordinator),
-        TransactionStory.of("TQ19", "TurnsOutlastSlowSyncs", 3, QueueScenarios::slowSyncs));
+        TransactionStory.of("TQ19", "TurnsOutlastSlowSyncs", 3, QueueScenarios::slowSyncs),
+        TransactionStory.of("TQ20", "BusyGroupsShareSlowSyncs", 3, QueueScenarios::sharedSyncs));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -78,11 +79,32 @@ public final class QueueScenarios {
   /** A round takes longer than the shortest limit of a turn. If the turns expired, the batches would compete in the groups, and time out. */
   private static void slowSyncs(TransactionStory story) {
     HotAccounts accounts = new HotAccounts(story);
-    KvClient client = accounts.newClient("n1");
-    story.world.slowAllSyncs(300);
+    KvClient client = story.gated;
+    story.world.slowAllSyncs(400);
     story.expectApplied(client.execute(accounts.lockAll()));
+    story.gate.hold(request -> request.kind() == GroupRequest.Kind.LONG_UNCONFIRMED_QUERY);
     List<CompletionStage<KvReply>> calls = Stream.generate(() -> client.execute(accounts.lockAll())).limit(4).toList();
+    CompletableFuture<Void> all = CompletableFuture.allOf(calls.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
+    story.shards.expect(() -> all.isDone() || story.gate.isHolding(), "the batches do not end");
+    require(!story.gate.isHolding(), "Contract", "a batch has lost its turn, and waits in a group");
     calls.forEach(story::expectApplied);
+    story.gate.open();
+    story.world.nodes().forEach(node -> node.slowdowns().endAll());
+  }
+
+  /** A transaction holds its keys for one write. That write waits for the sync in progress and for its own, but for no third one. */
+  private static void sharedSyncs(TransactionStory story) {
+    int syncMillis = 200;
+    story.world.slowAllSyncs(syncMillis);
+    List<CompletableFuture<Long>> waits = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      long startedNanos = story.world.nowNanos();
+      waits.add(story.gated.execute(new Batch(List.of(HotAccounts.touch((i % 2 == 0 ? A : B) + i))))
+          .thenApply(_ -> story.world.nowNanos() - startedNanos).toCompletableFuture());
+      story.shards.advance(45);
+    }
+    Duration median = Duration.ofNanos(waits.stream().map(story::await).sorted().toList().get(waits.size() / 2));
+    require(median.toMillis() <= 2.5 * syncMillis, "Contract", "the median write takes %s", median);
     story.world.nodes().forEach(node -> node.slowdowns().endAll());
   }
 
