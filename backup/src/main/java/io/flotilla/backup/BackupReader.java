@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * if the file breaks a rule. Only the last line proves the earlier ones, so read a file to its end before you use its keys.
  */
 public final class BackupReader implements Closeable {
+  /** A cluster's users and tokens have at most 512 KiB, and their lines at most ten times as much. They are all kept in memory. */
+  private static final int MAX_ACCESS_BYTES = 8 << 20;
+
   private final Content content;
   private final Lines lines;
   private final Checksum checksum = new Checksum();
@@ -27,6 +30,7 @@ public final class BackupReader implements Closeable {
   private final AccessList access;
   /** The first line that is not used yet. */
   private Fields line;
+  private int lineBytes;
 
   /** Present if that line is a usual key's after the first one. Then {@link #line} is an earlier one. */
   private Optional<SavedKey> plain = Optional.empty();
@@ -62,7 +66,12 @@ public final class BackupReader implements Closeable {
     advance();
     header = BackupHeader.of(line);
     AccessLines names = new AccessLines();
+    long accessBytes = 0;
     for (advance(); AccessLines.isOne(line); advance()) {
+      accessBytes += lineBytes;
+      if (accessBytes > MAX_ACCESS_BYTES) {
+        throw line.refused("too many users and tokens: their lines must have at most %s MiB".formatted(MAX_ACCESS_BYTES >> 20));
+      }
       names.add(line);
     }
     access = names.list();
@@ -182,6 +191,7 @@ public final class BackupReader implements Closeable {
   private void advance() throws IOException {
     byte[] text = lines.next().orElseThrow(() -> new BadFileException("line " + (lines.number() + 1),
         "the file is truncated: the last line, with the checksum, is missing"));
+    lineBytes = text.length;
     plain = keys == 0 ? Optional.empty() : PlainKeyLine.read(text).filter(saved -> isInOrder(saved) && !isTooNew(saved));
     if (plain.isEmpty()) {
       line = lines.parse(text);

@@ -32,11 +32,10 @@ public final class Fields {
   private static final int MAX_DEPTH = 16;
   private static final int MAX_SHOWN_LENGTH = 80;
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
-  private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-      .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
-          .maxStringLength(Lines.MAX_BYTES).build())
-      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
-      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+  /** A line of many small values needs far more heap than its bytes. */
+  private static final int MAX_LINE_TOKENS = 500_000;
+  private static final ObjectMapper MAPPER = mapperWith(StreamReadConstraints.builder().maxTokenCount(MAX_LINE_TOKENS));
+  private static final ObjectMapper DOCUMENT_MAPPER = mapperWith(StreamReadConstraints.builder());
 
   private final String place;
   /** The names of the enclosing fields, each with a dot. */
@@ -55,6 +54,13 @@ public final class Fields {
     this.numberTexts = numberTexts;
   }
 
+  private static ObjectMapper mapperWith(StreamReadConstraints.Builder limits) {
+    return JsonMapper.builder(JsonFactory.builder()
+        .streamReadConstraints(limits.maxNestingDepth(MAX_DEPTH).maxStringLength(Lines.MAX_BYTES).build())
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
+        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+  }
+
   /** Refuses anything but an object. {@code place} is a text such as "line 7". */
   public static Fields of(String place, JsonNode node) throws BadFileException {
     if (!node.isObject()) {
@@ -65,7 +71,7 @@ public final class Fields {
 
   /** A parser that refuses repeated fields, deep nesting, and strings that are longer than a line may be. */
   public static JsonParser parserOf(Reader text) {
-    return MAPPER.createParser(text);
+    return DOCUMENT_MAPPER.createParser(text);
   }
 
   /** Why the parser has failed, for users. */
@@ -83,13 +89,17 @@ public final class Fields {
   }
 
   static Fields parse(String place, String line) throws BadFileException {
-    try (NumberKeepingParser parser = new NumberKeepingParser(MAPPER.createParser(line))) {
+    NumberKeepingParser parser = new NumberKeepingParser(MAPPER.createParser(line));
+    try (parser) {
       JsonNode node = parser.readValueAsTree();
       if (parser.nextToken() != null) {
         throw new BadFileException(place, "must have only one JSON object");
       }
       return new Fields(place, "", of(place, node).object, parser.numberTexts());
     } catch (JacksonException malformed) {
+      if (parser.currentTokenCount() > MAX_LINE_TOKENS) {
+        throw new BadFileException(place, "too many values: must have at most %s names, values and brackets".formatted(MAX_LINE_TOKENS));
+      }
       throw new BadFileException(place, reasonOf(malformed) + (isCutOff(malformed) ? ", or does not end on this line" : ""));
     }
   }

@@ -20,6 +20,7 @@ public final class Lines {
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final InputStream in;
+  private final int maxKeptBytes;
   private final byte[] buffer = new byte[BUFFER_BYTES];
   private int position;
   private int end;
@@ -28,7 +29,12 @@ public final class Lines {
 
   /** The stream must have UTF-8 without a byte order mark, as {@link Content} has. */
   public Lines(InputStream in) {
+    this(in, HeapShare.BYTES);
+  }
+
+  private Lines(InputStream in, int maxKeptBytes) {
     this.in = in;
+    this.maxKeptBytes = maxKeptBytes;
   }
 
   /** Gets the line that was read last. */
@@ -43,7 +49,7 @@ public final class Lines {
   }
 
   static void forEach(byte[] text, Action action) throws BadFileException {
-    Lines lines = new Lines(new ByteArrayInputStream(text));
+    Lines lines = new Lines(new ByteArrayInputStream(text), MAX_BYTES); // A node has its own limit for a request.
     try {
       for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
         action.run(lines, line.get());
@@ -103,14 +109,21 @@ public final class Lines {
       return whole;
     }
     ByteArrayOutputStream line = new ByteArrayOutputStream();
+    long bytes = 0;
     do {
       int from = position;
       position = nextLineEnd();
-      if (line.size() + position - from >= MAX_BYTES) {
+      bytes += position - from;
+      if (bytes >= MAX_BYTES) {
         throw new BadFileException("line " + (number + 1), "too long: must have at most %s MiB".formatted(MAX_BYTES >> 20));
       }
-      line.write(buffer, from, position - from);
+      if (bytes < maxKeptBytes) {
+        line.write(buffer, from, position - from);
+      }
     } while (position == end && hasInput());
+    if (bytes >= maxKeptBytes) { // Only now, because a larger heap does not help a line above the fixed limit.
+      throw new BadFileException("line " + (number + 1), HeapShare.excess());
+    }
     isAfterCr = position < end && buffer[position++] == '\r';
     number++;
     line.write('\n');

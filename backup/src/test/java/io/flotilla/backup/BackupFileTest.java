@@ -166,6 +166,17 @@ class BackupFileTest {
   }
 
   @Test
+  void moreUsersThanAClusterCanHaveAreRefused() throws IOException {
+    StringBuilder file = new StringBuilder(Samples.unpacked(Samples.backupOf(List.of())).lines().findFirst().orElseThrow());
+    for (int user = 0; user < 10; user++) {
+      file.append("\n{'name':'u%d','read':['%s'],'write':[],'operate':false,'jobs':false,'admin':false}"
+          .formatted(user, "p".repeat(1 << 20)).replace('\'', '"'));
+    }
+
+    assertRefused(file.toString().getBytes(UTF_8), "line 9: too many users and tokens");
+  }
+
+  @Test
   void aForeignFileIsCalledWhatItIs() throws IOException {
     byte[] tar = ByteBuffer.allocate(1024).put(257, "ustar".getBytes(UTF_8)).array();
     byte[] ofConsul = ByteBuffer.wrap(tar.clone()).put("meta.json".getBytes(UTF_8)).array();

@@ -35,6 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
 public record Manifest(String id, String contents, JsonNode summary, long writtenBytes, String dataSha256,
     String indexSha256, SortedMap<String, Long> packs) {
   static final String FOLDER = "backups/";
+  /** This lists the packs of about 40 TiB. A larger file counts as damaged, and is not read into the heap. */
+  static final int MAX_BYTES = 32 << 20;
   static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private static final DateTimeFormatter TIME =

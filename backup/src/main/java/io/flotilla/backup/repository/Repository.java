@@ -140,6 +140,9 @@ public record Repository(Storage storage) implements Closeable {
   /** This method and the next three throw a {@link DamagedException} unless the file is as it was written. */
   public Manifest manifest(String id) throws IOException {
     try (LocalFile file = fetch(Manifest.nameOf(id))) {
+      if (Files.size(file.path()) > Manifest.MAX_BYTES) {
+        throw new DamagedException(Manifest.nameOf(id), false);
+      }
       return manifestIn(Files.readAllBytes(file.path()), id);
     }
   }

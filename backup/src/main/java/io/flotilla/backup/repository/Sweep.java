@@ -160,7 +160,7 @@ public final class Sweep {
   /** The backups that would exist if these manifests were undeleted, the oldest first. */
   private List<Manifest> keptWith(List<Version> manifests) throws IOException {
     List<Manifest> backups = new ArrayList<>(plan.kept());
-    for (Version version : manifests) {
+    for (Version version : manifests.stream().filter(manifest -> manifest.sizeBytes() <= Manifest.MAX_BYTES).toList()) {
       try {
         backups.add(repository.manifestIn(bucket.bytesOf(version), Manifest.idOf(version.name())));
       } catch (DamagedException _) {

@@ -11,6 +11,7 @@ import io.flotilla.backup.testing.FakeFileNode;
 import io.flotilla.backup.testing.HookedStorage;
 import io.flotilla.work.CommandContext;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,6 +275,17 @@ class RepositoryTest {
     Files.delete(folder.resolve("notes"));
     node.backUp(storage);
     assertThatThrownBy(() -> new Repository(storage).requireUsableBy("two")).hasMessageContaining("backups of cluster one");
+  }
+
+  @Test
+  void aHugeManifestIsDamagedAndIsNotRead() throws Exception {
+    Path manifest = manifestOfSecondBackup();
+    try (RandomAccessFile sparse = new RandomAccessFile(manifest.toFile(), "rw")) {
+      sparse.setLength(3L << 30);
+    }
+
+    assertThatThrownBy(() -> new Repository(storage).manifest(Manifest.idOf(Manifest.FOLDER + manifest.getFileName())))
+        .isInstanceOf(DamagedException.class);
   }
 
   private Storage with(HookedStorage.Hook hook) {

@@ -1,5 +1,6 @@
 package io.flotilla.cli.common;
 
+import io.flotilla.backup.HeapShare;
 import io.flotilla.text.Printable;
 import io.flotilla.text.TextFile;
 import io.flotilla.work.CommandFailedException;
@@ -11,14 +12,20 @@ import java.nio.file.Path;
 
 /** A file or pipe that the user has named. {@code -} is standard input. */
 public final class InputFile {
-  /** No node accepts more, whatever its settings are. */
-  private static final int MAX_BODY_BYTES = 1 << 30;
-
   private InputFile() {}
 
   /** The whole content, as the body of a request. */
   public static byte[] body(Path file) throws IOException {
-    return isStandardInput(file) ? System.in.readAllBytes() : TextFile.bytesOf(file, MAX_BODY_BYTES);
+    return isStandardInput(file) ? standardInput() : TextFile.bytesOf(file, HeapShare.BYTES);
+  }
+
+  /** All of it, for one request. */
+  public static byte[] standardInput() throws IOException {
+    byte[] bytes = System.in.readNBytes(HeapShare.BYTES + 1);
+    if (bytes.length > HeapShare.BYTES) {
+      throw new CommandFailedException("standard input is " + HeapShare.excess());
+    }
+    return bytes;
   }
 
   public static boolean isStandardInput(Path file) {

@@ -160,7 +160,7 @@ public final class KvCommand {
     StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
     Optional.ofNullable(ttl).ifPresent(given -> query.add("ttl=" + Endpoints.encode(given)));
     Optional.ofNullable(lease).ifPresent(given -> query.add("lease=" + Endpoints.encode(given)));
-    return write(common, new Request("PUT", keyPath(key) + query, Map.of(), bytes(value)));
+    return write(common, new Request("PUT", keyPath(key) + query, Map.of(), Values.bytesOf(value)));
   }
 
   @Command(name = "batch", mixinStandardHelpOptions = true, description = "Applies several operations atomically, and prints the results as JSON.",
@@ -176,13 +176,13 @@ public final class KvCommand {
   int cas(@Mixin Common common, @ArgGroup(multiplicity = "1") Condition condition,
       @Parameters(paramLabel = "KEY", converter = KeyText.class) String key, @Parameters(paramLabel = "VALUE") String value)
       throws IOException {
-    return write(common, new Request("PUT", keyPath(key) + condition.query(), condition.headers(), bytes(value)));
+    return write(common, new Request("PUT", keyPath(key) + condition.query(), condition.headers(), Values.bytesOf(value)));
   }
 
   @Command(name = "append", mixinStandardHelpOptions = true, description = "Appends to a key's value.")
   int append(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
       @Parameters(paramLabel = "SUFFIX") String suffix) throws IOException {
-    return write(common, new Request("POST", keyPath(key) + "/append", Map.of(), bytes(suffix)));
+    return write(common, new Request("POST", keyPath(key) + "/append", Map.of(), Values.bytesOf(suffix)));
   }
 
   @Command(name = "add", mixinStandardHelpOptions = true, description = "Adds to the number in a key, and prints the sum.",
@@ -301,10 +301,6 @@ public final class KvCommand {
     JsonNode done = Endpoints.ok(common.endpoints.open().write(request));
     out().println(common.json ? done : Values.describe(done));
     return 0;
-  }
-
-  private static byte[] bytes(String argument) throws IOException {
-    return Values.open(argument).readAllBytes();
   }
 
   private static String keyPath(String key) {

@@ -1,8 +1,10 @@
 package io.flotilla.cli.store;
 
+import io.flotilla.cli.common.InputFile;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.RawText;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,10 @@ final class Values {
   /** The bytes of the argument, or standard input if it is {@code -}. */
   static InputStream open(String argument) {
     return argument.equals(STANDARD_INPUT) ? System.in : new ByteArrayInputStream(argument.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static byte[] bytesOf(String argument) throws IOException {
+    return argument.equals(STANDARD_INPUT) ? InputFile.standardInput() : argument.getBytes(StandardCharsets.UTF_8);
   }
 
   /** Redirected output is exactly the value. A terminal gets escapes and a final newline. */

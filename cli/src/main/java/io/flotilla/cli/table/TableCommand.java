@@ -74,7 +74,7 @@ public final class TableCommand {
     }
     List<ObjectNode> operations = new ArrayList<>();
     for (ColumnValue cell : cells) {
-      byte[] value = cell.value().equals(STANDARD_INPUT) ? System.in.readAllBytes() : cell.value().getBytes(StandardCharsets.UTF_8);
+      byte[] value = cell.value().equals(STANDARD_INPUT) ? InputFile.standardInput() : cell.value().getBytes(StandardCharsets.UTF_8);
       ObjectNode set = operation("set").put("column", cell.column()).put("value", value);
       operations.add(timestamp == null ? set : set.put("timestamp", timestamp));
     }

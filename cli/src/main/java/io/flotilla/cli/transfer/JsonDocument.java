@@ -29,18 +29,21 @@ final class JsonDocument {
     void add(String place, JsonNode entry) throws IOException;
   }
 
+  private final BoundedEntries text;
   private final JsonParser parser;
   private long entries;
   private boolean isInArray;
 
-  private JsonDocument(JsonParser parser) {
+  private JsonDocument(BoundedEntries text, JsonParser parser) {
+    this.text = text;
     this.parser = parser;
   }
 
   /** Also refuses text after the document. */
   static void read(Content content, Reading reading) throws IOException {
-    try (JsonParser parser = Fields.parserOf(new InputStreamReader(content, UTF_8.newDecoder()))) {
-      JsonDocument document = new JsonDocument(parser);
+    BoundedEntries text = new BoundedEntries(new InputStreamReader(content, UTF_8.newDecoder()));
+    try (JsonParser parser = Fields.parserOf(text)) {
+      JsonDocument document = new JsonDocument(text, parser);
       reading.read(document);
       if (document.located(parser::nextToken) != null) {
         throw document.refused("the input must have only one JSON document");
@@ -78,6 +81,7 @@ final class JsonDocument {
       String place = place(parser.currentTokenLocation());
       action.add(place, located(parser::<JsonNode>readValueAsTree));
       entries++;
+      text.beginEntry();
     }
     isInArray = false;
   }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.HeapShare;
 import io.flotilla.cli.transfer.Formats.Origin;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
@@ -154,6 +155,19 @@ class FormatsTest {
   void badInputIsRefusedWithItsPlace(Origin origin, String input, String message) {
     assertThatThrownBy(() -> keysOf(input.replace('~', '\n').getBytes(UTF_8), origin))
         .isInstanceOf(BadFileException.class).hasMessageStartingWith(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      FLOTILLA | {"key":"a","value":          | line 1
+      ETCD     | {"kvs":[{"key":"YQ==","value": | line 1, entry 1
+      CONSUL   | [{"key":"a","value":         | line 1, entry 1
+      """)
+  void anEntryThatMightFillTheHeapIsRefused(Origin origin, String start, String place) {
+    assertThatThrownBy(() -> keysOf((start + '"' + "A".repeat(HeapShare.BYTES + 100_000)).getBytes(UTF_8), origin))
+        .hasMessageStartingWith(place + ": too long: must have at most");
+    assertThatThrownBy(() -> keysOf((start + '[' + "{},".repeat(300_000)).getBytes(UTF_8), origin))
+        .hasMessageStartingWith(place + ": too many values: must have at most");
   }
 
   @ParameterizedTest
