@@ -43,12 +43,17 @@ public final class EtcdUpload extends Upload<Saved> {
     return tally;
   }
 
-  @Override
-  int add(Saved saved) throws IOException {
+  /** Lets a caller check all items before it begins. {@code maxItemBytes} is the store's {@code maxPageBytes}. */
+  public static void throwUnlessLoadable(Saved saved, long maxItemBytes) {
     saved.problem().ifPresent(problem -> refuse(saved, problem));
     if (saved.sizeBytes() > maxItemBytes) {
       refuse(saved, "it has %d bytes, but flotilla.etcd.max-request-size allows only %d".formatted(saved.sizeBytes(), maxItemBytes));
     }
+  }
+
+  @Override
+  int add(Saved saved) throws IOException {
+    throwUnlessLoadable(saved, maxItemBytes);
     addLine(EtcdLines.write(saved), saved.sizeBytes());
     tally = tally.plus(saved);
     return saved instanceof Saved.SavedEntry ? 1 : 0;

@@ -5,16 +5,19 @@ import static io.flotilla.cli.common.Json.JSON;
 import io.flotilla.backup.EtcdTally;
 import io.flotilla.backup.calls.EtcdCalls;
 import io.flotilla.backup.restore.EtcdUpload;
+import io.flotilla.backup.restore.Upload;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.etcd.snapshot.SnapshotReader;
+import io.flotilla.etcd.store.Saved;
 import io.flotilla.os.UserPaths;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "import", description =
     "Copies the keys and leases of a running etcd or of its snapshot into the cluster, which must have none. Needs admin.",
     footer = {"", "It keeps revisions, versions and leases, and drops the history. It only reads the source. "
-        + "Stop the clients of a running etcd first: the import fails if they change a key. A file is checked and copied to $TMPDIR "
+        + "Stop the clients of a running etcd first: the import fails if they change a key. A file is copied to $TMPDIR. All keys are checked "
         + "before anything is written. The cluster serves no etcd clients until the import completes. If it is interrupted, rerun it."})
 final class EtcdImportCommand implements Callable<Integer> {
   private static final String PASSWORD = "ETCDCTL_PASSWORD";
@@ -101,6 +104,8 @@ final class EtcdImportCommand implements Callable<Integer> {
       gateway.logIn(login.get());
     }
     RunningEtcd etcd = new RunningEtcd(gateway);
+    check(etcd, etcd.keys(), state);
+    etcd.rewind();
     try (EtcdUpload upload = begin(store, state, etcd.revision())) {
       upload.send(etcd, etcd.keys());
       EtcdTally tally = upload.tally();
@@ -127,12 +132,26 @@ final class EtcdImportCommand implements Callable<Integer> {
     EtcdCalls.ImportState state = unusedState(store);
     try (SnapshotReader snapshot = SnapshotFile.read(UserPaths.of(source), err)) {
       throwUnlessLossesAreAccepted(snapshot);
+      check(snapshot::next, snapshot.keys(), state);
+      snapshot.rewind();
       try (EtcdUpload upload = begin(store, state, snapshot.revision())) {
         upload.send(snapshot::next, snapshot.keys());
         print(upload.tally(), upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
       }
     }
     return 0;
+  }
+
+  /** Reads all items once, so that one beyond the cluster's limits is refused before the cluster is changed. */
+  private void check(Upload.Source<Saved> items, long keys, EtcdCalls.ImportState state) throws IOException {
+    try (Progress progress = TerminalContext.of(spec).progress("checking", Progress.Unit.KEYS, keys)) {
+      for (Optional<Saved> next = items.next(); next.isPresent(); next = items.next()) {
+        EtcdUpload.throwUnlessLoadable(next.get(), state.maxPageBytes());
+        progress.advance(next.get() instanceof Saved.SavedEntry ? 1 : 0);
+      }
+    } catch (CommandFailedException refused) {
+      throw new CommandFailedException(refused.getMessage() + ". Nothing was imported", refused);
+    }
   }
 
   private void throwUnlessLossesAreAccepted(SnapshotReader snapshot) {

@@ -4,6 +4,7 @@ import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.backup.Fields;
+import io.flotilla.backup.HeapShare;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,14 +22,34 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A client of one etcd's JSON gateway. */
 final class JsonGateway implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
   private static final Duration ANSWER_LIMIT = Duration.ofMinutes(2);
   private static final int MAX_ERROR_BYTES = 4096;
+  /** Four for each lease in the list of all. */
+  private static final int MAX_TOKENS = 2_000_000;
+  private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+      .maxDocumentLength(HeapShare.BYTES).maxStringLength(HeapShare.BYTES).maxTokenCount(MAX_TOKENS).build();
+  private static final JsonMapper RESPONSES = JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
+      .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+
+  /** The response might not fit into the heap. */
+  static final class ResponseTooLarge extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private ResponseTooLarge(URI url) {
+      super("cannot read the etcd at %s: a response is too large; import the file of 'etcdctl snapshot save' instead".formatted(url));
+    }
+  }
 
   record Login(String name, String password) {}
 
@@ -70,7 +91,7 @@ final class JsonGateway implements AutoCloseable {
       }
     }
     try {
-      return JSON.createParser(response.body());
+      return RESPONSES.createParser(response.body());
     } catch (JacksonIOException broken) { // The parser reads the first bytes to find their encoding.
       throw broken.getCause();
     }
@@ -86,6 +107,8 @@ final class JsonGateway implements AutoCloseable {
       return response;
     } catch (JacksonIOException broken) {
       throw broken.getCause();
+    } catch (StreamConstraintsException _) {
+      throw new ResponseTooLarge(url);
     } catch (JacksonException _) {
       throw failure("its response is truncated, or is not JSON");
     }

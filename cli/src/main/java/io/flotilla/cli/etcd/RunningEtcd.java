@@ -6,6 +6,7 @@ import io.flotilla.etcd.store.Saved;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class RunningEtcd implements Upload.Source<Saved> {
   private final JsonGateway etcd;
   private final long revision;
   private final long keys;
+  private final List<Long> allLeaseIds;
   private final Deque<Long> leaseIds = new ArrayDeque<>();
   private final Deque<Saved> page = new ArrayDeque<>();
   private Optional<byte[]> nextKey = Optional.of(ZERO);
@@ -34,7 +36,15 @@ final class RunningEtcd implements Upload.Source<Saved> {
     JsonNode all = countAll();
     revision = revisionOf(all);
     keys = all.path("count").asLong();
-    etcd.call("lease/leases", Map.of()).path("leases").forEach(lease -> leaseIds.add(lease.path("ID").asLong()));
+    allLeaseIds = etcd.call("lease/leases", Map.of()).path("leases").valueStream().map(lease -> lease.path("ID").asLong()).toList();
+    leaseIds.addAll(allLeaseIds);
+  }
+
+  /** After the last item, makes {@link #next} start again. The keys are those of the same revision. */
+  void rewind() {
+    leaseIds.addAll(allLeaseIds);
+    nextKey = Optional.of(ZERO);
+    pageKeys = FIRST_PAGE_KEYS;
   }
 
   private JsonNode countAll() throws IOException {
@@ -75,8 +85,7 @@ final class RunningEtcd implements Upload.Source<Saved> {
   }
 
   private void readKeys(byte[] from) throws IOException {
-    JsonNode range = etcd.call("kv/range",
-        Map.of("key", from, "range_end", ZERO, "revision", Long.toString(revision), "limit", pageKeys));
+    JsonNode range = pageFrom(from);
     long bytes = 1;
     nextKey = Optional.empty();
     for (JsonNode kv : range.path("kvs")) {
@@ -88,6 +97,20 @@ final class RunningEtcd implements Upload.Source<Saved> {
       nextKey = Optional.of(KeySpan.successorOf(entry.key())).filter(_ -> range.path("more").asBoolean());
     }
     pageKeys = Math.clamp(pageKeys * PAGE_BYTES / bytes, 1, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
+  }
+
+  /** Large values may follow many small ones. */
+  private JsonNode pageFrom(byte[] from) throws IOException {
+    while (true) {
+      try {
+        return etcd.call("kv/range", Map.of("key", from, "range_end", ZERO, "revision", Long.toString(revision), "limit", pageKeys));
+      } catch (JsonGateway.ResponseTooLarge tooLarge) {
+        if (pageKeys == 1) {
+          throw tooLarge;
+        }
+        pageKeys = pageKeys > FIRST_PAGE_KEYS ? FIRST_PAGE_KEYS : 1;
+      }
+    }
   }
 
   private static byte[] bytesOf(JsonNode kv, String name) {

@@ -38,7 +38,7 @@ public final class SnapshotReader implements Closeable {
   private final SortedSpool spool;
   private final LongConsumer onRead;
   private final boolean hasHash;
-  private final SortedSpool.Cursor items;
+  private SortedSpool.Cursor items;
   /** An empty store is at revision 1. */
   private long revision = 1;
   private long keys;
@@ -194,6 +194,11 @@ public final class SnapshotReader implements Closeable {
       }
     }
     return Optional.empty();
+  }
+
+  /** Makes {@link #next} start again. */
+  public void rewind() throws IOException {
+    items = spool.read();
   }
 
   @Override
