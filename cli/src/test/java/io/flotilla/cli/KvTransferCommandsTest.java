@@ -28,8 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the exports and imports of keys and tables, with a fake node. */
 class KvTransferCommandsTest {
-  private static final String[] WRITE_OF_ONE_KEY =
-      {"200 {'admin':true}", ScriptedNode.refusal(404), ScriptedNode.refusal(412), ScriptedNode.refusal(404), "200 {}"};
+  private static final String ADMIN = "200 {'admin':true}";
+  private static final String NO_QUOTAS = "200 {'quotas':[]}";
+  private static final String ABSENT = ScriptedNode.refusal(404);
+  private static final String FITS = ScriptedNode.refusal(412);
+  private static final String DONE = "200 {}";
+  private static final String[] WRITE_OF_EMPTY_KEY = {NO_QUOTAS, ADMIN, ABSENT, ABSENT, DONE};
   private static final String TABLE = "200 {'families':{'f':{}}}";
 
   private final CapturedCommandLine flotilla = new CapturedCommandLine();
@@ -78,7 +82,7 @@ class KvTransferCommandsTest {
   @CsvSource({"--prefix old/ --to-prefix new/, new%2Fa", "--to-prefix new/, new%2Fold%2Fa", "--prefix old/ --to-prefix=, a"})
   void anImportReplacesThePrefix(String options, String key) throws IOException {
     assertThat(node.run(flotilla, "kv import " + fileWith("{'key':'old/a','value':''}") + " " + options,
-        WRITE_OF_ONE_KEY)).isZero();
+        WRITE_OF_EMPTY_KEY)).isZero();
 
     assertThat(node.requests.getLast()).startsWith("PUT /v1/kv/" + key + "?version=0");
   }
@@ -89,7 +93,7 @@ class KvTransferCommandsTest {
     SavedKey.Lease lease = new SavedKey.Lease(1, "", Duration.ofDays(1), Duration.ofMillis(leftMillis));
     Path backup = backupWith(new SavedKey(Key.of("a"), new byte[0], 1, 1, 1, Optional.of(lease)));
 
-    assertThat(node.run(flotilla, command + " " + backup + " --prefix a", WRITE_OF_ONE_KEY)).as(flotilla.err()).isZero();
+    assertThat(node.run(flotilla, command + " " + backup + " --prefix a", WRITE_OF_EMPTY_KEY)).as(flotilla.err()).isZero();
 
     assertThat(node.requests.getLast()).startsWith("PUT /v1/kv/a?version=0&ttl=" + ttl);
   }
@@ -99,7 +103,8 @@ class KvTransferCommandsTest {
     Family aging = Family.keeping(2).withMaxAge(Duration.ofDays(1));
     Path backup = backupWith(new SavedKey(Key.of(TableKeys.ofTable("web")), definitionOf(aging), 1, 1, 1, Optional.empty()));
 
-    assertThat(node.run(flotilla, "backup restore " + backup + " --table web --as old", WRITE_OF_ONE_KEY)).as(flotilla.err()).isZero();
+    assertThat(node.run(flotilla, "backup restore " + backup + " --table web --as old", NO_QUOTAS, ADMIN, ABSENT, FITS, ABSENT, DONE))
+        .as(flotilla.err()).isZero();
 
     assertThat(node.bodies.getLast()).isEqualTo(new String(definitionOf(Family.keeping(2)), StandardCharsets.UTF_8));
     assertThat(flotilla.err()).contains("The table old has no maxAge");
@@ -116,18 +121,25 @@ class KvTransferCommandsTest {
     assertThat(node.run(flotilla, command, TABLE)).isOne();
     assertThat(flotilla.err()).contains("line 3: the row 'b' has no value", "--skip-empty-rows", "Nothing was imported.");
 
-    assertThat(node.run(flotilla, command + " --skip-empty-rows", TABLE, "200 {}")).isZero();
+    assertThat(node.run(flotilla, command + " --skip-empty-rows", TABLE, ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
   }
 
   @Test
   void numberedRowsReplaceThoseOfAnEarlierFileOnlyOnRequest() throws IOException {
-    String command = "table web import --number-rows " + fileWith("name,title\na,Home\n");
+    String command = "table web import --number-rows " + fileWith("name,title\n,Home\n");
 
     assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[{'row':'00000001'}]}")).isOne();
     assertThat(flotilla.err()).contains("already has the row '00000001'", "--row-prefix", "--overwrite");
 
-    assertThat(node.run(flotilla, command + " --overwrite", TABLE, "200 {}")).isZero();
-    assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[]}", "200 {}")).isZero();
+    assertThat(node.run(flotilla, command + " --overwrite", TABLE, ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
+    assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[]}", ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
+  }
+
+  @Test
+  void aUserWhoMayOnlyReadIsRefusedBeforeTheFirstRow() throws IOException {
+    assertThat(node.run(flotilla, "table web import " + fileWith("id,title\na,Home\n"), TABLE, "200 {'write':['tables/web2/']}")).isOne();
+
+    assertThat(flotilla.err()).contains("no permission to write the table web");
   }
 
   private Path backupWith(SavedKey key) throws IOException {

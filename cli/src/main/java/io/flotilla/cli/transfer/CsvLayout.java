@@ -27,15 +27,20 @@ record CsvLayout(char delimiter, long headerLine, int firstColumn, boolean isSpa
   private static final Pattern HINT = Pattern.compile("\"?sep=([^\"\r\n])\"?[\r\n]");
 
   /** Compares each pair of a delimiter and a header, and refuses the file unless one beats all others. */
-  static CsvLayout of(String sample, Optional<Character> delimiter, Optional<Long> headerLine) throws IOException {
+  static CsvLayout of(String sample, Optional<Character> delimiter, Optional<Quotes> quotes, Optional<Long> headerLine)
+      throws IOException {
     Matcher hint = HINT.matcher(sample);
     Optional<Character> known = delimiter.isEmpty() && hint.lookingAt() ? Optional.of(hint.group(1).charAt(0)) : delimiter;
     List<String> lines = sample.lines().toList();
     List<CsvReading> readings = new ArrayList<>();
-    for (char candidate : known.map(String::valueOf).orElse(DELIMITERS).toCharArray()) {
-      readings.addAll(CsvReading.allOf(lines, candidate, headerLine));
+    char[] candidates = known.map(String::valueOf).orElse(DELIMITERS).toCharArray();
+    for (char candidate : candidates) {
+      readings.addAll(CsvReading.allOf(lines, candidate, quotes, headerLine));
     }
     if (readings.isEmpty()) {
+      for (char candidate : candidates) { // A first line that cannot be read has a more exact message.
+        var _ = CsvReading.linesOf(lines, candidate, quotes.orElse(Quotes.DOUBLE), headerLine.orElse(1L)).next();
+      }
       throw new BadFileException("line " + headerLine.orElse(1L),
           "found no header with at least two columns between %s; see --delimiter and --header-line"
               .formatted(known.map(CsvLayout::nameOf).orElse("commas, semicolons, tabs or bars")));

@@ -23,11 +23,28 @@ record CsvReading(char delimiter, List<CsvLines.Line> lines, boolean isProse, lo
   /** A reading that splits so many times fewer lines has found its delimiter only in some values. */
   private static final int CLEAR_FACTOR = 10;
 
-  /** The readings with this delimiter. Only a line with one cell, or one in prose, can be a title above the header. */
-  static List<CsvReading> allOf(List<String> sample, char delimiter, Optional<Long> headerLine) throws IOException {
+  /** The readings with this delimiter. If the user has not named the quoting, they use the one that more lines fit. */
+  static List<CsvReading> allOf(List<String> sample, char delimiter, Optional<Quotes> quotes, Optional<Long> headerLine)
+      throws IOException {
+    List<CsvReading> usual = allWith(sample, delimiter, quotes.orElse(Quotes.DOUBLE), headerLine);
+    if (quotes.isPresent() || !Quotes.areOptionalWith(delimiter)) {
+      return usual;
+    }
+    List<CsvReading> plain = allWith(sample, delimiter, Quotes.NONE, headerLine).stream()
+        .filter(reading -> reading.header().cells().stream().noneMatch(name -> name.contains("\""))).toList();
+    return mostFitting(plain) > mostFitting(usual) ? plain : usual;
+  }
+
+  private static long mostFitting(List<CsvReading> readings) {
+    return readings.stream().mapToLong(CsvReading::fitting).max().orElse(0);
+  }
+
+  /** Only a line with one cell, or one in prose, can be a title above the header. */
+  private static List<CsvReading> allWith(List<String> sample, char delimiter, Quotes quotes, Optional<Long> headerLine)
+      throws IOException {
     long first = headerLine.orElse(1L);
     List<CsvLines.Line> lines = new ArrayList<>();
-    long unreadFrom = parse(sample, delimiter, first, lines);
+    long unreadFrom = parse(linesOf(sample, delimiter, quotes, first), first, lines);
     List<CsvReading> readings = new ArrayList<>();
     for (int at = 0; at < Math.min(lines.size(), MAX_TITLE_LINES); at++) {
       CsvLines.Line line = lines.get(at);
@@ -47,11 +64,13 @@ record CsvReading(char delimiter, List<CsvLines.Line> lines, boolean isProse, lo
     return readings;
   }
 
-  /** Adds the lines before the first mistake, and returns the number of that line. */
-  private static long parse(List<String> sample, char delimiter, long first, List<CsvLines.Line> lines)
-      throws IOException {
+  static CsvLines linesOf(List<String> sample, char delimiter, Quotes quotes, long first) {
     String text = sample.stream().skip(first - 1).collect(Collectors.joining("\n"));
-    CsvLines all = new CsvLines(new StringReader(text), delimiter, true, first);
+    return new CsvLines(new StringReader(text), delimiter, true, quotes, first);
+  }
+
+  /** Adds the lines before the first mistake, and returns the number of that line. */
+  private static long parse(CsvLines all, long first, List<CsvLines.Line> lines) throws IOException {
     try {
       for (Optional<CsvLines.Line> next = all.next(); next.isPresent(); next = all.next()) {
         lines.add(next.get());
@@ -73,7 +92,7 @@ record CsvReading(char delimiter, List<CsvLines.Line> lines, boolean isProse, lo
     long fitting = 0;
     long split = 0;
     for (CsvLines.Line line : lines) {
-      fitting += line.cells().size() >= width && line.width() <= width ? line.height() : 0;
+      fitting += line.fits(width) ? line.height() : 0;
       split += line.cells().size() > 1 ? line.height() : 0;
     }
     return new CsvReading(delimiter, lines, isProse, fitting, split, unreadFrom);

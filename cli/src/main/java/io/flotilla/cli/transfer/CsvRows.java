@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Reads the rows of a table from CSV, as spreadsheets save it. An empty cell has no value. */
-record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimiter, Optional<Long> headerLine) {
+record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimiter, Optional<Quotes> quotes,
+    Optional<Long> headerLine) {
   private static final int SAMPLE_CHARS = 256 << 10;
   /** The sample goes on to the end of its last line. This is enough for the header of any export. */
   private static final int MAX_SAMPLE_CHARS = 20 << 20;
@@ -28,22 +29,38 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
   private static final int NO_KEY = -1;
 
   /** {@code columns} ends with the last name, and has nothing for the key and for cells without a name. */
-  private record Header(CsvLines.Line line, List<String> names, int key, List<Optional<String>> columns) {}
+  private record Header(CsvLines.Line line, boolean isOfExport, List<String> names, int key, List<Optional<String>> columns) {}
 
   /** Describes to {@code tell} how it reads the file, before the first row. */
   void read(Reader source, TableRow.Sink sink, Consumer<String> tell) throws IOException {
     BufferedReader rest = new BufferedReader(source);
     String sample = sampleOf(rest);
-    CsvLayout layout = CsvLayout.of(sample, delimiter, headerLine);
+    CsvLayout layout = CsvLayout.of(sample, delimiter, quotes, headerLine);
     PushbackReader whole = new PushbackReader(rest, sample.length());
     whole.unread(sample.toCharArray());
     BufferedReader text = new BufferedReader(whole);
     for (long skipped = 1; skipped < layout.headerLine(); skipped++) {
       var _ = text.readLine();
     }
-    CsvLines lines = new CsvLines(text, layout.delimiter(), layout.isSpaced(), layout.headerLine());
+    if (quotes.isPresent() || !Quotes.areOptionalWith(layout.delimiter())) {
+      readRows(text, layout, quotes.orElse(Quotes.DOUBLE), sink, tell);
+      return;
+    }
+    try (TextCopy copy = new TextCopy()) {
+      copy.add(text);
+      Quotes found = new QuoteChoice(tried -> linesOf(copy.read(), layout, tried), layout.delimiter()).choose();
+      readRows(copy.read(), layout, found, sink, tell);
+    }
+  }
+
+  private static CsvLines linesOf(Reader text, CsvLayout layout, Quotes chosen) {
+    return new CsvLines(text, layout.delimiter(), layout.isSpaced(), chosen, layout.headerLine());
+  }
+
+  private void readRows(Reader text, CsvLayout layout, Quotes chosen, TableRow.Sink sink, Consumer<String> tell) throws IOException {
+    CsvLines lines = linesOf(text, layout, chosen);
     Header header = headerOf(lines.next().orElseThrow(), layout.firstColumn());
-    tell.accept(describe(layout, header));
+    tell.accept(describe(layout, header) + (chosen == Quotes.NONE ? " Quotation marks are a part of the text." : ""));
     for (Optional<CsvLines.Line> next = lines.next(); next.isPresent(); next = lines.next()) {
       sink.add(rowOf(next.get(), header));
     }
@@ -61,7 +78,8 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
   }
 
   private Header headerOf(CsvLines.Line line, int firstColumn) throws BadFileException {
-    List<String> names = namesIn(line);
+    boolean isOfExport = isOfExport(line);
+    List<String> names = namesIn(line, isOfExport);
     int keyAt = keyOf(line, names, firstColumn);
     List<Optional<String>> found = new ArrayList<>();
     Set<String> seen = new HashSet<>();
@@ -75,7 +93,7 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
       }
       found.add(column);
     }
-    return new Header(line, names, keyAt, found);
+    return new Header(line, isOfExport, names, keyAt, found);
   }
 
   private int keyOf(CsvLines.Line line, List<String> names, int firstColumn) throws BadFileException {
@@ -90,9 +108,19 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
     return at;
   }
 
+  /** An export keeps this header also if a spreadsheet saves it again. In any other file, an apostrophe is text. */
+  private static boolean isOfExport(CsvLines.Line header) {
+    return header.cells().getFirst().equals(CsvTable.ROW)
+        && header.cells().subList(1, header.width()).stream().map(FormulaGuard::remove).allMatch(TableColumns::hasFamily);
+  }
+
+  private static String textOf(String cell, boolean isOfExport) {
+    return isOfExport ? FormulaGuard.remove(cell) : cell;
+  }
+
   /** Spaces around a name are a slip, unless it has its family, as in an export. */
-  private static List<String> namesIn(CsvLines.Line line) {
-    return line.cells().stream().map(FormulaGuard::remove).map(String::stripLeading)
+  private static List<String> namesIn(CsvLines.Line line, boolean isOfExport) {
+    return line.cells().stream().map(cell -> textOf(cell, isOfExport)).map(String::stripLeading)
         .map(name -> TableColumns.hasFamily(name) ? name : name.replace('\u00a0', ' ').strip()).toList();
   }
 
@@ -120,14 +148,14 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
       throw new BadFileException(line.place(), "it has %s, but the header in %s has %d. Complete the row, or remove the line"
           .formatted(Quantities.count(cells.size(), "cell"), header.line.place(), named));
     }
-    if (namesIn(line).subList(0, named).equals(header.names.subList(0, named))) {
+    if (namesIn(line, header.isOfExport).subList(0, named).equals(header.names.subList(0, named))) {
       throw new BadFileException(line.place(), "it repeats the header; remove it");
     }
-    TableRow row = header.key == NO_KEY ? rows.next(line.place()) : namedRow(line, header.key);
+    TableRow row = header.key == NO_KEY ? rows.next(line.place()) : namedRow(line, header);
     for (int at = 0; at < cells.size(); at++) {
       Optional<String> column = at < named ? header.columns.get(at) : Optional.empty();
       if (column.isPresent() && !cells.get(at).isEmpty()) {
-        row.set(column.get(), FormulaGuard.remove(cells.get(at)).getBytes(UTF_8));
+        row.set(column.get(), textOf(cells.get(at), header.isOfExport).getBytes(UTF_8));
       } else if (at != header.key && !cells.get(at).isBlank()) {
         throw new BadFileException(line.place(),
             ("cell %d has text, but no name in %s. Quote a text that contains the delimiter, "
@@ -137,11 +165,12 @@ record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimite
     return row;
   }
 
-  private TableRow namedRow(CsvLines.Line line, int key) throws BadFileException {
+  private TableRow namedRow(CsvLines.Line line, Header header) throws BadFileException {
+    int key = header.key;
     if (line.cells().get(key).isBlank()) {
       throw new BadFileException(line.place(),
           "cell %d is empty, but must have the name of the row; see --row-column and --number-rows".formatted(key + 1));
     }
-    return rows.named(line.place(), FormulaGuard.remove(line.cells().get(key)));
+    return rows.named(line.place(), textOf(line.cells().get(key), header.isOfExport));
   }
 }

@@ -23,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * header.
  */
 final class CsvTable {
+  /** The name of the first column. */
+  static final String ROW = "row";
+
   /** Spreadsheets show no more. */
   private static final int MAX_COLUMNS = 16_383;
 
@@ -78,7 +81,7 @@ final class CsvTable {
     endRow();
     CSVPrinter printer = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL_NON_NULL).setRecordSeparator('\n').get()
         .print(out);
-    printer.printRecord(Stream.concat(Stream.of("row"), columns.stream().map(FormulaGuard::add)));
+    printer.printRecord(Stream.concat(Stream.of(ROW), columns.stream().map(FormulaGuard::add)));
     for (Spool.Cursor rows = spool.read(); rows.hasNext();) {
       Entry next = rows.next();
       JsonNode cells = JSON.readTree(next.value());

@@ -3,8 +3,8 @@ package io.flotilla.cli.transfer;
 import java.util.regex.Pattern;
 
 /**
- * Keeps a cell text in a spreadsheet. One that could pass as a formula gets an apostrophe in front, and an import
- * removes that again. A text that looks as if it had one gets another, so each text comes back unchanged.
+ * Keeps a cell text in a spreadsheet. One that could pass as a formula gets an apostrophe in front, and the import of
+ * an export removes that again. A text that looks as if it had one gets another, so each text comes back unchanged.
  */
 final class FormulaGuard {
   private static final Pattern RISKY = Pattern.compile("'*+ *+[=+\\-@\\t\\r\\n]");

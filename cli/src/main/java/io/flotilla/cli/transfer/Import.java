@@ -2,13 +2,12 @@ package io.flotilla.cli.transfer;
 
 import io.flotilla.backup.BadFileException;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.transfer.RemoteStore.Match;
-import io.flotilla.kv.KvLimits;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,10 +18,11 @@ import java.util.stream.Stream;
 
 /** Brings the keys of a spool into a cluster: first {@link #check}, and then {@link #write}. */
 final class Import {
-  /** Half of what nodes accept by default. A larger batch would delay the writes of other clients for longer. */
-  private static final long BATCH_BYTES = 512 << 10;
   /** A key that appears is found by the next comparison, unless it is deleted again each time. */
   private static final int MAX_ROUNDS = 10;
+
+  /** How an entry compares with the cluster. */
+  private enum Match { ABSENT, SAME, DIFFERENT }
 
   private interface BatchAction {
     void run(List<Entry> batch) throws IOException;
@@ -52,23 +52,23 @@ final class Import {
     this.err = err;
   }
 
-  /** Refuses keys that the caller may not write, values that are too large, and keys with other values. Changes nothing. */
-  void check() throws IOException {
+  /**
+   * Refuses keys that the caller may not write, values that are too large, keys with other values, and what exceeds a quota.
+   * Changes nothing.
+   */
+  void check(QuotaRoom quotas) throws IOException {
     List<String> writable = store.writablePrefixes();
     forEachBatch("checking", batch -> {
       for (Entry entry : batch) {
         checkPermission(entry, writable);
         largest = largest.filter(former -> former.value().length >= entry.value().length).or(() -> Optional.of(entry));
       }
-      if (!overwrites) {
-        List<Entry> different = byMatch(batch).get(Match.DIFFERENT);
-        firstConflict = firstConflict.or(() -> different.stream().findFirst());
-        conflicts += different.size();
-        different.forEach(conflictingRows::add);
+      if (!overwrites || batch.stream().anyMatch(quotas::covers)) {
+        store.readAll(batch, (entry, stored) -> check(entry, stored, quotas));
       }
     });
     if (largest.isPresent()) {
-      store.requireRoomForValue(largest.get());
+      checkSize(largest.get());
     }
     if (firstConflict.isPresent()) {
       long count = tableRows.isPresent() ? conflictingRows.rows() : conflicts;
@@ -76,6 +76,24 @@ final class Import {
           : " (the first of %s)".formatted(Quantities.count(count, tableRows.isPresent() ? "such row" : "such key"));
       throw firstConflict.get().refused("%s exists with another value%s; use --overwrite to replace existing values"
           .formatted(firstConflict.get().describe(), others));
+    }
+  }
+
+  private void check(Entry entry, Optional<byte[]> stored, QuotaRoom quotas) throws BadFileException {
+    Match match = matchOf(entry, stored);
+    if (match == Match.DIFFERENT && !overwrites) {
+      firstConflict = firstConflict.or(() -> Optional.of(entry));
+      conflicts++;
+      conflictingRows.add(entry);
+    } else if (match != Match.SAME) {
+      quotas.book(entry, stored, entry.value().length);
+    }
+  }
+
+  private void checkSize(Entry entry) throws IOException {
+    SizeLimit values = store.valueLimit(entry.key());
+    if (!values.allows(entry.value().length)) {
+      throw entry.refused("value has %s bytes: %s".formatted(entry.value().length, values.rule()));
     }
   }
 
@@ -143,11 +161,12 @@ final class Import {
   private Map<Match, List<Entry>> byMatch(List<Entry> entries) throws IOException {
     Map<Match, List<Entry>> found = new EnumMap<>(Match.class);
     Stream.of(Match.values()).forEach(match -> found.put(match, new ArrayList<>()));
-    List<Match> matches = store.compare(entries);
-    for (int i = 0; i < entries.size(); i++) {
-      found.get(matches.get(i)).add(entries.get(i));
-    }
+    store.readAll(entries, (entry, stored) -> found.get(matchOf(entry, stored)).add(entry));
     return found;
+  }
+
+  private static Match matchOf(Entry entry, Optional<byte[]> stored) {
+    return stored.map(value -> Arrays.equals(entry.value(), value) ? Match.SAME : Match.DIFFERENT).orElse(Match.ABSENT);
   }
 
   private void forEachBatch(String step, BatchAction action) throws IOException {
@@ -155,9 +174,9 @@ final class Import {
     Progress.Unit unit = tableRows.isPresent() ? Progress.Unit.ROWS : Progress.Unit.KEYS;
     try (ProgressDisplay progress = new ProgressDisplay(err, step, unit, tableRows.orElse(spool.count()))) {
       for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
-        List<Entry> batch = nextBatch(entries);
+        List<Entry> batch = entries.nextBatch();
         // A large value goes alone. A node may close the connection at a body far above its limit, without an answer.
-        int large = batch.size() > 1 && batch.getLast().sizeBytes() > BATCH_BYTES ? batch.size() - 1 : 0;
+        int large = batch.size() > 1 && batch.getLast().sizeBytes() > Spool.BATCH_BYTES ? batch.size() - 1 : 0;
         if (large > 0) {
           action.run(batch.subList(0, large));
         }
@@ -167,16 +186,6 @@ final class Import {
         progress.advance(tableRows.isPresent() ? rows.rows() - rowsBefore : batch.size());
       }
     }
-  }
-
-  private static List<Entry> nextBatch(Spool.Cursor entries) throws IOException {
-    List<Entry> batch = new ArrayList<>();
-    long bytes = 0;
-    while (entries.hasNext() && batch.size() < KvLimits.MAX_BATCH_STEPS && bytes < BATCH_BYTES) {
-      batch.add(entries.next());
-      bytes += batch.getLast().sizeBytes();
-    }
-    return batch;
   }
 
   private static void checkPermission(Entry entry, List<String> writable) throws BadFileException {

@@ -5,40 +5,53 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.backup.Lines;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.row.TableLimits;
 import java.io.IOException;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Reads the rows of a table from JSON Lines. A line is either that of an export, with {@code row} and {@code cells}, or a
  * flat object whose fields are the columns. By default, its field {@code id} names the row, because fields have no order.
  */
 record JsonRows(TableColumns columns, RowNames rows) {
-  private static final long MAX_TIMESTAMP = 1L << 53;
+  /** Where a line of an export ends. */
+  private record End(String row, Key lastColumn) {}
 
-  /** An export continues a long row on the next line. */
+  /** An export continues a long row on the next line, with its next columns. So all cells of a column are in one line. */
   void read(Lines lines, TableRow.Sink sink) throws IOException {
-    Optional<TableRow> open = Optional.empty();
+    Optional<End> previous = Optional.empty();
     for (Optional<Fields> next = lines.nextObject(); next.isPresent(); next = lines.nextObject()) {
       Fields line = next.get();
       String place = "line " + lines.number();
-      boolean isExported = line.has("row") && line.isArray("cells");
-      TableRow row = isExported ? exportedRow(line, place) : flatRow(line, place);
-      if (open.isPresent() && isExported && open.get().row().equals(row.row())) {
-        row = open.get();
-      } else if (open.isPresent()) {
-        sink.add(open.get());
-      }
-      if (isExported) {
-        addCells(line, place, row);
+      if (line.has("row") && line.isArray("cells")) {
+        previous = addExported(line, exportedRow(line, place), previous, sink);
       } else {
+        TableRow row = flatRow(line, place);
         addFields(line, row);
+        sink.add(row);
+        previous = Optional.empty();
       }
-      open = Optional.of(row);
     }
-    if (open.isPresent()) {
-      sink.add(open.get());
+  }
+
+  private Optional<End> addExported(Fields line, TableRow row, Optional<End> previous, TableRow.Sink sink) throws IOException {
+    line.allowOnly("row", "cells");
+    SortedSet<Key> names = new TreeSet<>();
+    for (Fields cell : line.objects("cells")) {
+      row.cells().add(cellOf(cell, row.place()));
+      names.add(Key.of(cell.text("column")));
     }
+    if (names.isEmpty()) {
+      sink.add(row);
+      return previous;
+    }
+    boolean isContinued = previous.isPresent() && previous.get().row.equals(row.row())
+        && previous.get().lastColumn.compareTo(names.getFirst()) < 0;
+    sink.add(isContinued ? row.continued() : row);
+    return Optional.of(new End(row.row(), names.getLast()));
   }
 
   private TableRow exportedRow(Fields line, String place) throws BadFileException {
@@ -63,15 +76,11 @@ record JsonRows(TableColumns columns, RowNames rows) {
     return rows.column().orElse("id");
   }
 
-  private void addCells(Fields line, String place, TableRow row) throws BadFileException {
-    line.allowOnly("row", "cells");
-    for (Fields cell : line.objects("cells")) {
-      cell.allowOnly("column", "timestamp", "value");
-      ObjectNode set = row.set(columns.columnOf(place, cell.text("column")), cell.base64("value"));
-      if (cell.has("timestamp")) {
-        set.put("timestamp", cell.number("timestamp", 0, MAX_TIMESTAMP));
-      }
-    }
+  private Cell cellOf(Fields cell, String place) throws BadFileException {
+    cell.allowOnly("column", "timestamp", "value");
+    return new Cell(columns.columnOf(place, cell.text("column")),
+        cell.has("timestamp") ? Optional.of(cell.number("timestamp", 0, TableLimits.MAX_TIMESTAMP)) : Optional.empty(),
+        cell.base64("value"));
   }
 
   private void addFields(Fields line, TableRow row) throws BadFileException {

@@ -10,18 +10,17 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.kv.Key;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,12 +30,12 @@ import tools.jackson.databind.node.ObjectNode;
  * single key is sent without a batch, because its value may be larger than a batch may be.
  */
 final class RemoteStore {
-  /** How an entry compares with the cluster. */
-  enum Match { ABSENT, SAME, DIFFERENT }
+  /** Takes an entry, and the value that its key has in the cluster. */
+  interface StoredAction {
+    void run(Entry entry, Optional<byte[]> stored) throws IOException;
+  }
 
-  /** A node closes the connection if a body is far above its limit, and then its answer may be lost. */
-  private static final int FIRST_PROBE_BYTES = 4 << 20;
-  private static final Pattern LIMIT = Pattern.compile("at most (\\d+) are allowed");
+  private static final BiConsumer<ObjectNode, Entry> GET = (get, _) -> get.put("op", "get");
 
   private final Retries nodes;
   private final String session = UUID.randomUUID().toString();
@@ -52,45 +51,41 @@ final class RemoteStore {
     return caller.path("admin").asBoolean() ? List.of("") : caller.path("write").valueStream().map(JsonNode::asString).toList();
   }
 
-  /** Refuses a value that is too large for the cluster. It sends as many bytes, with a condition that never holds. */
-  void requireRoomForValue(Entry entry) throws IOException {
-    int valueBytes = entry.value().length;
-    for (int bytes = Math.min(valueBytes, FIRST_PROBE_BYTES);; bytes = Math.min(valueBytes, 2 * bytes)) {
-      Answer answer = write(new Request("PUT", pathOf(entry) + "?version=" + Long.MAX_VALUE, Map.of(), new byte[bytes]));
-      if (answer.status() == HTTP_ENTITY_TOO_LARGE) {
-        Matcher limit = LIMIT.matcher(answer.problem());
-        throw entry.refused("value has %s bytes: must have %s (flotilla.kv.max-value-size)"
-            .formatted(valueBytes, limit.find() ? "at most " + limit.group(1) : "fewer"));
-      }
-      if (answer.status() != HTTP_PRECON_FAILED) {
-        throw new CommandFailedException(answer.problem());
-      }
-      if (bytes == valueBytes) {
-        return;
-      }
-    }
+  /** The caller must be allowed to write the key. A probe has a condition that never holds. */
+  SizeLimit valueLimit(Key key) {
+    String neverHolds = pathOf(key) + "?version=" + Long.MAX_VALUE;
+    return new SizeLimit("flotilla.kv.max-value-size", bytes -> write(new Request("PUT", neverHolds, Map.of(), new byte[bytes])));
   }
 
-  /** One match for each entry. */
-  List<Match> compare(List<Entry> entries) throws IOException {
+  /** Batches and mutations share this limit. A probe is a batch that reads the key, followed by spaces. */
+  SizeLimit bodyLimit(Key key) {
+    Request read = batchOf(List.of(new Entry("", key, new byte[0])), GET);
+    return new SizeLimit("flotilla.http.max-batch-size", bytes -> {
+      byte[] padded = Arrays.copyOf(read.body(), bytes);
+      Arrays.fill(padded, read.body().length, bytes, (byte) ' ');
+      return nodes.send(new Request(read.method(), read.path(), read.headers(), padded));
+    });
+  }
+
+  /** Passes on the entries in order. It keeps only the values of one answer in memory. */
+  void readAll(List<Entry> entries, StoredAction action) throws IOException {
     if (entries.size() == 1) {
-      Answer answer = nodes.send(Request.get(pathOf(entries.getFirst())));
-      return List.of(answer.status() == HTTP_NOT_FOUND ? Match.ABSENT : matchOf(entries.getFirst(), bodyOf(answer)));
+      Answer answer = nodes.send(Request.get(pathOf(entries.getFirst().key())));
+      action.run(entries.getFirst(), answer.status() == HTTP_NOT_FOUND ? Optional.empty() : Optional.of(bodyOf(answer)));
+      return;
     }
-    Answer answer = nodes.send(batchOf(entries, (get, _) -> get.put("op", "get")));
-    List<Match> matches = new ArrayList<>();
+    Answer answer = nodes.send(batchOf(entries, GET));
     if (isTooMuch(answer)) {
       for (List<Entry> half : halvesOf(entries)) {
-        matches.addAll(compare(half));
+        readAll(half, action);
       }
-      return List.copyOf(matches);
+      return;
     }
     JsonNode results = Endpoints.ok(answer).path("results");
     for (int i = 0; i < entries.size(); i++) {
       JsonNode value = results.required(i).path("value");
-      matches.add(value.isNull() ? Match.ABSENT : matchOf(entries.get(i), value.binaryValue()));
+      action.run(entries.get(i), value.isNull() ? Optional.empty() : Optional.of(value.binaryValue()));
     }
-    return List.copyOf(matches);
   }
 
   /**
@@ -125,7 +120,7 @@ final class RemoteStore {
       query.add("version=0");
     }
     entry.ttl().ifPresent(ttl -> query.add("ttl=" + ttl.toMillis() + "ms"));
-    return new Request("PUT", pathOf(entry) + query, Map.of(), entry.value());
+    return new Request("PUT", pathOf(entry.key()) + query, Map.of(), entry.value());
   }
 
   private static void describePut(ObjectNode put, Entry entry, boolean onlyIfAbsent) {
@@ -151,10 +146,6 @@ final class RemoteStore {
     return List.of(entries.subList(0, entries.size() / 2), entries.subList(entries.size() / 2, entries.size()));
   }
 
-  private static Match matchOf(Entry entry, byte[] stored) {
-    return Arrays.equals(entry.value(), stored) ? Match.SAME : Match.DIFFERENT;
-  }
-
   private static byte[] bodyOf(Answer answer) {
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
@@ -162,7 +153,7 @@ final class RemoteStore {
     return answer.body();
   }
 
-  private static String pathOf(Entry entry) {
-    return "/v1/kv/" + Endpoints.encode(entry.key().toString());
+  private static String pathOf(Key key) {
+    return "/v1/kv/" + Endpoints.encode(key.toString());
   }
 }

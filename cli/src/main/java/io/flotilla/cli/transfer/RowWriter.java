@@ -1,88 +1,146 @@
 package io.flotilla.cli.transfer;
 
-import static io.flotilla.cli.common.Json.JSON;
-
+import io.flotilla.backup.Fields;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.row.TableRules;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.work.ParallelTasks;
 import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import tools.jackson.databind.JsonNode;
 
-/** Writes the rows of a spool, several at a time. Each mutation has a session, so that a retry adds no second version. */
+/**
+ * Writes the mutations of a {@link MutationPlan}, several rows at a time. Each has a session, so that a retry adds no second
+ * version. After an interrupt or a failure it begins no other row, but finishes those that it has begun.
+ */
 final class RowWriter {
   static final int AT_ONCE = 16;
 
-  private static final int MAX_STEPS = 500;
-  private static final long MAX_BYTES = 512 << 10;
+  /** Sixteen larger mutations might not fit into the heap together. */
+  private static final long MAX_PARALLEL_BYTES = 2 << 20;
+  /** The node's clock is known only to the second, and nodes differ a little. */
+  private static final Duration CLOCK_ERROR = Duration.ofSeconds(5);
 
   private final Retries nodes;
-  private final String table;
+  private final RemoteTable table;
+  private final PrintWriter err;
   private final Queue<Session> sessions = new ConcurrentLinkedQueue<>();
-  private final AtomicLong rows = new AtomicLong();
+  private final Map<Key, String> failures = new ConcurrentHashMap<>();
+  private final AtomicLong begunRows = new AtomicLong();
+  private final AtomicLong cells = new AtomicLong();
+  private final AtomicLong agedCells = new AtomicLong();
+  private volatile boolean isStopping;
 
   private static final class Session {
     final String id = UUID.randomUUID().toString();
     long sequence;
   }
 
-  RowWriter(Retries nodes, String table) {
+  RowWriter(Retries nodes, RemoteTable table, PrintWriter err) {
     this.nodes = nodes;
     this.table = table;
+    this.err = err;
   }
 
+  /** The rows that are complete. */
   long rows() {
-    return rows.get();
+    return begunRows.get() - failures.size();
   }
 
-  void write(Spool spool, PrintWriter err) throws IOException, InterruptedException {
-    try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.ROWS, spool.count());
+  long cells() {
+    return cells.get();
+  }
+
+  /** The cells that have become too old since the plan was made. */
+  long agedCells() {
+    return agedCells.get();
+  }
+
+  /** One message for each row that may lack some or all of its cells. */
+  List<String> failures() {
+    return failures.values().stream().sorted().toList();
+  }
+
+  /** Another thread does the work, because an interrupt would close the spool in the middle of a row. */
+  void write(Spool mutations, long rows) throws IOException, InterruptedException {
+    Future<Void> work = ParallelTasks.inBackground(() -> {
+      writeAll(mutations, rows);
+      return null;
+    });
+    try {
+      ParallelTasks.resultOf(work);
+    } catch (InterruptedException _) {
+      isStopping = true;
+      err.println("Interrupted. Finishing the rows in progress.");
+      ParallelTasks.resultOf(work);
+    }
+  }
+
+  private void writeAll(Spool mutations, long rows) throws IOException, InterruptedException {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.ROWS, rows);
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
-      for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
-        Entry row = entries.next();
-        tasks.start(() -> write(row));
-        progress.advance(1);
+      Optional<Key> openRow = Optional.empty();
+      for (Spool.Cursor entries = mutations.read(); entries.hasNext();) {
+        Entry mutation = entries.next();
+        boolean continuesRow = openRow.equals(Optional.of(mutation.key()));
+        if (continuesRow || mutation.sizeBytes() > MAX_PARALLEL_BYTES) {
+          tasks.awaitAll();
+        }
+        if (continuesRow ? failures.containsKey(mutation.key()) : isStopping || !failures.isEmpty()) {
+          break;
+        }
+        if (!continuesRow) {
+          openRow = Optional.of(mutation.key());
+          begunRows.incrementAndGet();
+          progress.advance(1);
+        }
+        tasks.start(() -> writeOrNoteFailure(mutation));
       }
       tasks.awaitAll();
     }
   }
 
-  /** A row with very many or very large cells takes several mutations. */
-  private void write(Entry row) throws IOException {
-    Session session = Objects.requireNonNullElseGet(sessions.poll(), Session::new);
-    List<JsonNode> steps = new ArrayList<>();
-    long bytes = 0;
-    for (JsonNode set : JSON.readTree(row.value())) {
-      int size = set.path("value").asString().length();
-      if (!steps.isEmpty() && (steps.size() == MAX_STEPS || bytes + size > MAX_BYTES)) {
-        mutate(row, steps, session);
-        steps.clear();
-        bytes = 0;
-      }
-      steps.add(set);
-      bytes += size;
+  private void writeOrNoteFailure(Entry mutation) {
+    try {
+      Session session = Objects.requireNonNullElseGet(sessions.poll(), Session::new);
+      mutate(mutation.key().toString(), Cell.decode(mutation.value()), session);
+      sessions.add(session);
+    } catch (IOException | CommandFailedException failure) {
+      failures.put(mutation.key(), "%s: the row %s may be incomplete: %s"
+          .formatted(mutation.place(), Fields.quoted(mutation.key().toString()), failure.getMessage()));
     }
-    mutate(row, steps, session);
-    sessions.add(session);
-    rows.incrementAndGet();
   }
 
-  private void mutate(Entry row, List<JsonNode> steps, Session session) throws IOException {
-    String path = "/v1/tables/%s/rows/%s".formatted(table, Endpoints.encode(row.key().toString()).replace(".", "%2E"));
-    Endpoints.Answer answer =
-        nodes.send(Endpoints.Request.json("POST", path, Map.of("then", steps)).withSession(session.id, session.sequence++));
-    if (!answer.isOk()) {
-      throw row.refused(answer.problem());
+  /** If the node refuses a cell that has just become too old, the others are sent again. */
+  private void mutate(String row, List<Cell> steps, Session session) throws IOException {
+    Endpoints.Answer answer = nodes.send(table.mutationOf(row, steps).withSession(session.id, session.sequence++));
+    if (answer.isOk()) {
+      cells.addAndGet(steps.size());
+      return;
+    }
+    TableRules rules = table.rulesAfter(CLOCK_ERROR);
+    List<Cell> live = steps.stream().filter(cell -> !RemoteTable.isAged(cell, rules)).toList();
+    if (answer.status() != HttpURLConnection.HTTP_BAD_REQUEST || live.size() == steps.size()) {
+      throw new CommandFailedException(answer.problem());
+    }
+    agedCells.addAndGet(steps.size() - live.size());
+    if (!live.isEmpty()) {
+      mutate(row, live, session);
     }
   }
 }

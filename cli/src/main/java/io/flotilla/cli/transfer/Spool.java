@@ -1,6 +1,7 @@
 package io.flotilla.cli.transfer;
 
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvLimits;
 import io.flotilla.os.TemporaryFolder;
 import io.flotilla.work.CommandFailedException;
 import java.io.BufferedInputStream;
@@ -15,6 +16,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +25,9 @@ import java.util.Optional;
  * file could change between the check and the writes.
  */
 final class Spool implements Closeable {
+  /** Half of what nodes accept by default. A larger batch would delay the writes of other clients for longer. */
+  static final long BATCH_BYTES = 512 << 10;
+
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** Reads the entries in the order of the input. */
@@ -43,6 +49,17 @@ final class Spool implements Closeable {
       return new Entry(in.readUTF(), new Key(in.readNBytes(in.readInt())), in.readNBytes(in.readInt()),
           in.readBoolean() ? Optional.of(Duration.ofMillis(in.readLong())) : Optional.empty());
     }
+
+    /** Only the last entry may take it beyond {@link #BATCH_BYTES}. */
+    List<Entry> nextBatch() throws IOException {
+      List<Entry> batch = new ArrayList<>();
+      long bytes = 0;
+      while (hasNext() && batch.size() < KvLimits.MAX_BATCH_STEPS && bytes < BATCH_BYTES) {
+        batch.add(next());
+        bytes += batch.getLast().sizeBytes();
+      }
+      return batch;
+    }
   }
 
   private final Path folder;
@@ -52,11 +69,7 @@ final class Spool implements Closeable {
 
   Spool(Path folder) {
     this.folder = folder;
-    try {
-      file = TemporaryFolder.openNameless(folder);
-    } catch (IOException e) {
-      throw failure(e);
-    }
+    file = openIn(folder);
     out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
   }
 
@@ -72,7 +85,7 @@ final class Spool implements Closeable {
       }
       count++;
     } catch (IOException e) {
-      throw failure(e);
+      throw failureIn(folder, e);
     }
   }
 
@@ -85,7 +98,7 @@ final class Spool implements Closeable {
     try {
       out.flush();
     } catch (IOException e) {
-      throw failure(e);
+      throw failureIn(folder, e);
     }
     return new Cursor(Channels.newInputStream(file.position(0)), count);
   }
@@ -100,7 +113,15 @@ final class Spool implements Closeable {
     out.write(bytes);
   }
 
-  private CommandFailedException failure(IOException cause) {
+  static FileChannel openIn(Path folder) {
+    try {
+      return TemporaryFolder.openNameless(folder);
+    } catch (IOException e) {
+      throw failureIn(folder, e);
+    }
+  }
+
+  static CommandFailedException failureIn(Path folder, IOException cause) {
     String reason = cause instanceof FileSystemException refused ? CommandFailedException.describe(refused)
         : cause.getMessage();
     return new CommandFailedException("cannot write a temporary file in %s: %s; set TMPDIR to another folder"

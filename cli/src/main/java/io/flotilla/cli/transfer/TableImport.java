@@ -13,7 +13,6 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.kv.Key;
 import io.flotilla.os.TemporaryFolder;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.FileKind;
@@ -23,11 +22,9 @@ import io.flotilla.work.CommandFailedException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -85,6 +82,10 @@ public final class TableImport {
       description = "of a CSV file, such as ';' or tab (default: as the first lines show)")
   private Character delimiter;
 
+  @Option(names = "--quotes", paramLabel = "KIND", description = "how a CSV file writes a quotation mark in a quoted cell: "
+      + "double, backslash, or none if it quotes no cell (default: double; with tabs or bars, as the file shows)")
+  private Quotes quotes;
+
   @Option(names = "--header-line", paramLabel = "N", description = "of a CSV file (default: as the first lines show)")
   private Long headerLine;
 
@@ -97,10 +98,6 @@ public final class TableImport {
 
   @Option(names = "--overwrite", description = "with --number-rows: write to rows whose numbers an earlier import has used")
   private boolean overwrites;
-
-  private long cells;
-  private long emptyRows;
-  private String firstEmptyRow = "";
 
   /** Returns the exit status. */
   public int run(String table) throws IOException, InterruptedException {
@@ -115,28 +112,25 @@ public final class TableImport {
     }
     Endpoints.keepConnections(RowWriter.AT_ONCE);
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err());
-    TableColumns columns = columnsOf(table, nodes);
+    RemoteTable target = RemoteTable.read(table, nodes);
+    TableColumns columns = columnsOf(target);
     if (numbersRows && !overwrites) {
       throwIfNumbersAreUsed(table, nodes);
     }
-    try (Spool spool = new Spool(TemporaryFolder.usual())) {
-      try {
-        read(columns, spool);
-      } catch (BadFileException bad) {
-        throw new CommandFailedException("%s: %s\nNothing was imported."
-            .formatted(InputFile.nameOf(file), bad.getMessage()), bad);
-      }
-      return Interruption.reaching(() -> write(new RowWriter(nodes, table), spool));
+    Path folder = TemporaryFolder.usual();
+    try (Spool names = new Spool(folder); Spool cells = new Spool(folder); Spool mutations = new Spool(folder)) {
+      TableInput input = new TableInput(table, skipsEmptyRows, names, cells);
+      read(columns, input);
+      MutationPlan plan = new MutationPlan(target, nodes, mutations);
+      plan.addAll(cells, err());
+      return Interruption.reaching(() -> write(new RowWriter(nodes, target, err()), mutations, plan, input));
+    } catch (BadFileException bad) {
+      throw new CommandFailedException("%s: %s\nNothing was imported.".formatted(InputFile.nameOf(file), bad.getMessage()), bad);
     }
   }
 
-  private TableColumns columnsOf(String table, Retries nodes) throws IOException {
-    Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/tables/" + Endpoints.encode(table)));
-    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-      throw new CommandFailedException(answer.problem() + "; 'flotilla tables create' creates a table");
-    }
-    SortedSet<String> families =
-        new TreeSet<>(Endpoints.ok(answer).path("families").propertyStream().map(Map.Entry::getKey).toList());
+  private TableColumns columnsOf(RemoteTable table) {
+    SortedSet<String> families = new TreeSet<>(table.families().keySet());
     if (family != null && !families.contains(family)) {
       throw new CommandFailedException("--family = %s: must be one of %s"
           .formatted(Printable.line(family), String.join(", ", families)));
@@ -154,34 +148,15 @@ public final class TableImport {
     }
   }
 
-  private void read(TableColumns columns, Spool spool) throws IOException {
-    Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
-    TableRow.Sink sink = row -> {
-      if (row.sets().isEmpty()) {
-        if (!skipsEmptyRows) {
-          throw new BadFileException(row.place(), "the row %s has no value, so a table cannot have it; to skip such rows, add --skip-empty-rows"
-              .formatted(Fields.quoted(row.row())));
-        }
-        firstEmptyRow = emptyRows++ == 0 ? Fields.quoted(row.row()) + " in " + row.place() : firstEmptyRow;
-        return;
-      }
-      Entry entry = new Entry(row.place(), new Key(row.row().getBytes(UTF_8)), JSON.writeValueAsBytes(row.sets()));
-      duplicates.note(entry.key());
-      spool.add(entry);
-      cells += row.sets().size();
-    };
+  private void read(TableColumns columns, TableInput input) throws IOException {
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", file);
         Content content = Content.of(progress.counting(InputFile.open(file)))) {
       if (content.kind() == Content.Kind.EMPTY) {
         throw new BadFileException("line 1", "the input is empty");
       }
-      read(content, columns, sink);
+      read(content, columns, input);
     }
-    try {
-      duplicates.requireNone(spool);
-    } catch (BadFileException twice) {
-      throw new BadFileException(twice.getMessage() + "; see --row-column and --number-rows");
-    }
+    input.throwIfARowIsRepeated();
   }
 
   private void read(Content content, TableColumns columns, TableRow.Sink sink) throws IOException {
@@ -195,14 +170,14 @@ public final class TableImport {
           kind == Content.Kind.BACKUP ? "the file is a backup; use 'backup restore --table'"
           : "the file is a JSON array, but must have one object in each line");
     }
-    if (isJson && Stream.of(delimiter, headerLine, encoding).anyMatch(Objects::nonNull)) {
-      throw new BadFileException("line 1", "the file is JSON, but --delimiter, --header-line and --encoding are for CSV");
+    if (isJson && Stream.of(delimiter, quotes, headerLine, encoding).anyMatch(Objects::nonNull)) {
+      throw new BadFileException("line 1", "the file is JSON, but --delimiter, --quotes, --header-line and --encoding are for CSV");
     }
     RowNames rows = new RowNames(Optional.ofNullable(key), numbersRows, rowPrefix);
     if (isJson) {
       new JsonRows(columns, rows).read(new Lines(text), sink);
     } else {
-      new CsvRows(columns, rows, Optional.ofNullable(delimiter), Optional.ofNullable(headerLine))
+      new CsvRows(columns, rows, Optional.ofNullable(delimiter), Optional.ofNullable(quotes), Optional.ofNullable(headerLine))
           .read(new TextLines(text, charsetOf(content, Optional.ofNullable(encoding))), sink, err()::println);
     }
   }
@@ -218,25 +193,22 @@ public final class TableImport {
   }
 
   /** Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */
-  private int write(RowWriter writer, Spool spool) {
-    try {
-      writer.write(spool, err());
-      spec.commandLine().getOut().println("Imported %s with %s."
-          .formatted(Quantities.count(writer.rows(), "row"), Quantities.count(cells, "cell")));
-      if (emptyRows > 0) {
-        err().println("Skipped %s without any value, %s %s.".formatted(Quantities.count(emptyRows, "row"),
-            emptyRows == 1 ? "which is" : "the first of which is", firstEmptyRow));
-      }
-      return 0;
-    } catch (IOException | CommandFailedException | InterruptedException failure) {
-      err().println(failure instanceof InterruptedException
-          ? "Interrupted."
-          : InputFile.nameOf(file) + ": " + failure.getMessage());
-      err().println(String.format(Locale.ROOT,
-          "The import has stopped after at least %,d of %s. A rerun%s writes all of them again.",
-          writer.rows(), Quantities.count(spool.count(), "row"), numbersRows ? " with --overwrite" : ""));
+  private int write(RowWriter writer, Spool mutations, MutationPlan plan, TableInput input) throws IOException, InterruptedException {
+    writer.write(mutations, plan.rows());
+    if (writer.rows() < plan.rows()) {
+      writer.failures().forEach(failure -> err().println(InputFile.nameOf(file) + ": " + failure));
+      err().println(String.format(Locale.ROOT, "The import has stopped after %,d of %s. A rerun%s writes all of them again.",
+          writer.rows(), Quantities.count(plan.rows(), "row"), numbersRows ? " with --overwrite" : ""));
       return 1;
     }
+    spec.commandLine().getOut().println("Imported %s with %s."
+        .formatted(Quantities.count(writer.rows(), "row"), Quantities.count(writer.cells(), "cell")));
+    input.noteOnEmptyRows().ifPresent(err()::println);
+    long agedCells = plan.agedCells() + writer.agedCells();
+    if (agedCells > 0) {
+      err().println("Skipped %s older than maxAge.".formatted(Quantities.count(agedCells, "cell")));
+    }
+    return 0;
   }
 
   private PrintWriter err() {

@@ -1,15 +1,19 @@
 package io.flotilla.cli.transfer;
 
-import static io.flotilla.cli.common.Json.JSON;
-
 import io.flotilla.backup.BadFileException;
 import io.flotilla.kv.row.TableNames;
 import java.io.IOException;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
-/** A row of a file, with the steps of the mutation that writes it. {@code place} is a text such as "line 7". */
-record TableRow(String place, String row, ArrayNode sets) {
+/**
+ * The cells that one line of a file has for a row.
+ *
+ * @param place a text such as "line 7"
+ * @param isContinued whether the previous line has other columns of the row
+ */
+record TableRow(String place, String row, boolean isContinued, List<Cell> cells) {
   /** Takes the rows of a file. */
   interface Sink {
     void add(TableRow row) throws IOException;
@@ -17,13 +21,17 @@ record TableRow(String place, String row, ArrayNode sets) {
 
   static TableRow named(String place, String row) throws BadFileException {
     try {
-      return new TableRow(place, TableNames.checkRow(row), JSON.createArrayNode());
+      return new TableRow(place, TableNames.checkRow(row), false, new ArrayList<>());
     } catch (IllegalArgumentException invalid) {
       throw new BadFileException(place, invalid.getMessage());
     }
   }
 
-  ObjectNode set(String column, byte[] value) {
-    return sets.addObject().put("op", "set").put("column", column).put("value", value);
+  TableRow continued() {
+    return new TableRow(place, row, true, cells);
+  }
+
+  void set(String column, byte[] value) {
+    cells.add(new Cell(column, Optional.empty(), value));
   }
 }

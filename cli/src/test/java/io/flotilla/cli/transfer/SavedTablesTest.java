@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Saves random tables in the ways that people do. An import must give that table or refuse a line, and never give another
@@ -59,13 +58,13 @@ class SavedTablesTest {
       throws IOException {
     Map<List<String>, String> cells = new HashMap<>();
     TableRow.Sink sink = row -> {
-      for (JsonNode set : row.sets()) {
-        cells.put(List.of(row.row(), set.path("column").asString()), new String(set.path("value").binaryValue(), UTF_8));
+      for (Cell cell : row.cells()) {
+        cells.put(List.of(row.row(), cell.column()), new String(cell.value(), UTF_8));
       }
     };
     try (Content content = Content.of(new ByteArrayInputStream(saved.bytes))) {
       new CsvRows(new TableColumns(new TreeSet<>(Set.of("f")), Optional.empty()), new RowNames(Optional.empty(), false, ""),
-          delimiter, headerLine).read(new TextLines(content, UTF_8), sink, _ -> {});
+          delimiter, Optional.empty(), headerLine).read(new TextLines(content, UTF_8), sink, _ -> {});
     }
     return cells;
   }

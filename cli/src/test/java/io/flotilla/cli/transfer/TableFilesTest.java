@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tables in CSV and JSON Lines. In the sources, a slash ends a line, and a backtick is a quotation mark. */
@@ -42,6 +41,7 @@ class TableFilesTest {
 
   private final List<String> told = new ArrayList<>();
   private RowNames rows = new RowNames(Optional.empty(), false, "");
+  private Optional<Quotes> quotes = Optional.empty();
 
   @TempDir
   private Path folder;
@@ -85,6 +85,10 @@ class TableFilesTest {
       id,a/x,1/Source; me           # line 3: it has 1 cell
       sep=`/id                      # line 1: found no header
       id,a/x,1/y,ä                  # line 3: the text is not UTF-8
+      id|a/x|1/y|`Hello.`           # line 3: the quotation marks may enclose a cell, or be a part of its text; choose --quotes double
+      id|a/x|`Untitled/y|The 12`    # line 2: the quotation marks may enclose a cell
+      id|a/x|`a \\`b\\` c`          # line 2: the quotation marks may enclose a cell, or be a part of its text; choose --quotes backslash
+      id,a/x,`a \\`b\\` c`          # line 2: a quotation mark is not closed, or text follows it. Within quotes, write it twice, or see --quotes
       """)
   void whatIsAmbiguousIsRefusedWithItsLine(String file, String message) {
     assertThatThrownBy(() -> csv(file.replace('/', '\n').replace('`', '"').getBytes(ISO_8859_1)))
@@ -104,9 +108,76 @@ class TableFilesTest {
       id;price, net;n/a;1,5;2            # {a={f:n=2, f:price, net=1,5}}
       land,2020,2021/at,5,7              # {at={f:2020=5, f:2021=7}}
       ,0,1,2/0,5,6,7                     # {0={f:0=5, f:1=6, f:2=7}}
+      id,tag/a,'@home'                   # {a={f:tag='@home'}}
+      row,tag/'-a,'=1                    # {'-a={f:tag='=1}}
+      id|tag/a|`x|y`/b|`z`               # {a={f:tag=x|y}, b={f:tag=z}}
       """)
   void ordinaryFilesAreRead(String file, String table) throws IOException {
     assertThat(csv(file)).hasToString(table);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\t", "|"})
+  void quotationMarksAreTextIfTheyCannotEncloseCells(String delimiter) throws IOException {
+    assertThat(csv("id|title/1|`Untitled/2|Plain/3|The 12`/4|Last/".replace("|", delimiter)))
+        .hasToString("{1={f:title=\"Untitled}, 2={f:title=Plain}, 3={f:title=The 12\"}, 4={f:title=Last}}");
+    assertThat(told.getFirst()).contains("Quotation marks are a part of the text.");
+    assertThat(csv("id|title/1|`Hello,` she said./2|Smith, J/3|Doe, K/4|`Hello.`".replace("|", delimiter)))
+        .containsEntry("1", Map.of("f:title", "\"Hello,\" she said.")).containsEntry("4", Map.of("f:title", "\"Hello.\""));
+  }
+
+  @Test
+  void aLineBeyondTheSampleDecidesAboutQuotationMarks() throws IOException {
+    String start = "id|title/a|`Hello.`/" + "b|%s/".formatted("x".repeat(1_000)).repeat(300);
+
+    assertThat(csv(start + "c|`Hello,` she said.")).containsEntry("a", Map.of("f:title", "\"Hello.\""));
+    assertThat(csv(start + "c|`two/lines`")).containsEntry("a", Map.of("f:title", "Hello."));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '#', quoteCharacter = '\'', textBlock = """
+      DOUBLE    # id|t/a|`x/b|y/c|z`        # x/b|y/c|z
+      DOUBLE    # id|t/a|`Hello.`           # Hello.
+      NONE      # id,t/a,`Hello.`           # `Hello.`
+      BACKSLASH # id,t/a,`\\`x\\`, \\\\ \\n` # `x`, \\ \\n
+      """)
+  void theOptionNamesTheQuoting(Quotes named, String file, String text) throws IOException {
+    quotes = Optional.of(named);
+    assertThat(csv(file)).isEqualTo(Map.of("a", Map.of("f:t", text.replace('/', '\n').replace('`', '"'))));
+  }
+
+  @Test
+  void anyFileWithoutQuotingIsReadAsItWasMeantOrRefused() throws IOException {
+    List<String> titles = List.of("Plain", "`Untitled", "The 12`", "`Hello.`", "`Hello,` she said.", "a `b` c", "a, b");
+    int read = 0;
+    for (int seed = 0; seed < 500; seed++) {
+      List<String> chosen = new Random(seed).ints(5, 0, titles.size()).mapToObj(titles::get).toList();
+      String file = IntStream.range(0, 5).mapToObj(at -> "/r" + at + "\t" + chosen.get(at)).collect(Collectors.joining("", "id\tt", ""));
+      try {
+        assertThat(csv(file).values()).as(file).map(row -> row.get("f:t").replace('"', '`')).isEqualTo(chosen);
+        read++;
+      } catch (BadFileException refused) {
+        assertThat(refused).as(file).hasMessageMatching("line \\d: .* choose --quotes double, or --quotes none");
+      }
+    }
+    assertThat(read).isGreaterThan(300);
+  }
+
+  @Test
+  void damagedJsonLinesAreReadOrRefusedWithTheirLine() {
+    String clean = "{`row`:`r`,`cells`:[{`column`:`f:a`,`timestamp`:5,`value`:`MQ==`}]}/{`row`:`r`,`cells`:[]}/{`id`:7,`a`:1.5e3}";
+    for (int seed = 0; seed < 2_000; seed++) {
+      Random random = new Random(seed);
+      StringBuilder file = new StringBuilder(clean);
+      file.setCharAt(random.nextInt(clean.length()), clean.charAt(random.nextInt(clean.length())));
+      assertThat(catchThrowable(() -> json(file.toString()))).as("seed " + seed)
+          .matches(thrown -> thrown == null || (thrown instanceof BadFileException && thrown.getMessage().startsWith("line ")));
+    }
+  }
+
+  @Test
+  void aHeaderWithTooManyCellsIsRefused() {
+    assertThatThrownBy(() -> csv("id" + ",a".repeat(100_000) + "/x,1")).hasMessage("line 1: too wide: must have at most 100,000 cells");
   }
 
   @Test
@@ -144,7 +215,7 @@ class TableFilesTest {
   void aPlainNumberIsExportedWithoutAnApostrophe() throws IOException {
     assertThat(export(Map.of("-5", Map.of("f:a", "-0,25", "f:b", "-1.5e-3", "f:c", "-5+1", "f:d", "'-5", "f:e", "+43"))))
         .endsWith("`-5`,`-0,25`,`-1.5e-3`,`'-5+1`,`''-5`,`'+43`\n".replace('`', '"'));
-    assertThat(csv("row,a,b/x,'-5,''-5")).hasToString("{x={f:a=-5, f:b='-5}}");
+    assertThat(csv("row,f:a,f:b/x,'-5,''-5")).hasToString("{x={f:a=-5, f:b='-5}}");
   }
 
   @Test
@@ -221,7 +292,7 @@ class TableFilesTest {
 
   private Map<String, Map<String, String>> csv(byte[] file) throws IOException {
     Map<String, Map<String, String>> table = new TreeMap<>();
-    new CsvRows(COLUMNS, rows, Optional.empty(), Optional.empty())
+    new CsvRows(COLUMNS, rows, Optional.empty(), quotes, Optional.empty())
         .read(new TextLines(new ByteArrayInputStream(file), UTF_8), row -> add(row, table), told::add);
     return table;
   }
@@ -234,11 +305,9 @@ class TableFilesTest {
     return table;
   }
 
-  private static void add(TableRow row, Map<String, Map<String, String>> table) throws IOException {
-    Map<String, String> cells = new TreeMap<>();
-    for (JsonNode set : row.sets()) {
-      cells.put(set.path("column").asString(), new String(set.path("value").binaryValue(), UTF_8));
-    }
+  private static void add(TableRow row, Map<String, Map<String, String>> table) {
+    Map<String, String> cells = row.isContinued() ? table.get(row.row()) : new TreeMap<>();
+    row.cells().forEach(cell -> cells.put(cell.column(), new String(cell.value(), UTF_8)));
     table.put(row.row(), cells);
   }
 }
