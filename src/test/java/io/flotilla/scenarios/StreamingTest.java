@@ -146,6 +146,8 @@ class StreamingTest {
   @CsvSource(delimiter = '#', value = {
       "seq 100000 >&2; exit 3                      # 99999 | 100000",
       "false | cat                                 # exited with status 1",
+      "(sort; exit 3) | sort | head -n 1           # status 141",
+      "sort | head -n 1 && echo skipped            # status 141",
       "absent                                      # status 127",
       "head -n 1                                   # before it had read all its input",
       "cat /dev/zero                               # max-record-size",
@@ -160,6 +162,11 @@ class StreamingTest {
   @Test
   void aScriptNeedNotReadAShortInput() throws IOException {
     assertThat(outputOf(job("line\n".repeat(20_000), "head -n 1", 0))).containsExactly("line\t");
+  }
+
+  @Test
+  void aPipelineMayEndWithACommandThatReadsOnlyTheStart() throws IOException {
+    assertThat(outputOf(job("line\n".repeat(100_000), "cd . && sort | head -n 1", 0))).containsExactly("line\t");
   }
 
   @Test

@@ -20,11 +20,19 @@ import java.util.regex.Pattern;
 record Scripts(TaskWork work, MapReduceSettings settings, Runnable beat) {
   /** A name that a program may have, and that means nothing else to a shell. */
   private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w.+-]*");
+  /**
+   * In {@code sort | head}, SIGPIPE ends the first command with status 141, which is no failure. The first trap notes a pipeline that has
+   * failed only in this way, and the second one corrects the status. It stays if {@code &&} or {@code set -e} has skipped commands because of it.
+   */
+  private static final String ALLOW_CLOSED_PIPES =
+      "trap '[[ \" ${PIPESTATUS[*]}\" =~ ^( 0| 141)+\\ 0$ && $- != *e* ]] && flotilla_reader=$BASH_COMMAND' ERR; "
+          + "trap '[[ $? = 141 && ${flotilla_reader-} = \"$BASH_COMMAND\" ]] && exit 0' EXIT; ";
 
   /** {@code source} is the input file of a mapper. */
   Script start(String role, String command, Optional<String> source, TaskContext<?, ?> context, Script.Pairs pairs) throws IOException {
     // Without pipefail, only the last command of a pipeline could fail the task.
-    ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(withSideFilesFirst(command)));
+    String prelude = command.contains("|") ? ALLOW_CLOSED_PIPES : "";
+    ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", encodable(prelude + withSideFilesFirst(command)));
     // Otherwise a JVM would size its heap for the whole machine, and exceed the limit with garbage. Its own -Xmx or -Xms still wins.
     settings.fixedTaskMemoryBytes().ifPresent(bytes -> builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:ErgoHeapSizeLimit=" + bytes / 2));
     for (Map.Entry<String, String> variable : variables(source).entrySet()) {
