@@ -18,7 +18,10 @@ final class Signature {
   private static final int MIN_BINARY_BYTES = 4;
   private static final int MIN_WIDE_BYTES = 8;
 
-  /** The first match counts. The marks of UTF-32 come before those of UTF-16, with which they begin. */
+  /**
+   * The first match counts. The marks of UTF-32 come before those of UTF-16, with which they begin. A magic word of
+   * letters counts only with what follows it, because Hive separates the fields of a text by control characters.
+   */
   private static final List<Signature> ALL = List.of(
       new Signature("efbbbf", new Text(StandardCharsets.UTF_8, 3)),
       new Signature("fffe0000", new Text(StandardCharsets.UTF_32LE, 4)),
@@ -26,7 +29,7 @@ final class Signature {
       new Signature("fffe", new Text(StandardCharsets.UTF_16LE, 2)),
       new Signature("feff", new Text(StandardCharsets.UTF_16BE, 2)),
       new Signature("1f8b(08|$)", new Compressed(Compression.GZIP)),
-      new Signature("425a683[1-9](3141592653|1772453850|(..){0,4}$)", new Compressed(Compression.BZIP2)),
+      new Signature("425a683[1-9](3141592653|1772453850|(31(41(59(26)?)?)?|17(72(45(38)?)?)?)?$)", new Compressed(Compression.BZIP2)),
       new Signature("fd377a58", new Compressed(Compression.XZ)),
       new Signature("28b52ffd|5.2a4d18", new Compressed(Compression.ZSTD)),
       new Signature("504b(0304|0506|0708)", new Unreadable("a zip archive, or an office document", UNPACK)),
@@ -35,14 +38,14 @@ final class Signature {
       new Signature("526172211a07", new Unreadable("a rar archive", UNPACK)),
       new Signature("04224d18|02214c18", new Unreadable("compressed with lz4", UNPACK)),
       new Signature("1f9d", new Unreadable("compressed with compress", UNPACK)),
-      new Signature("5d0000|4c5a495001", new Unreadable("compressed with lzma or lzip", UNPACK)),
+      new Signature("5d0000|4c5a495001..00", new Unreadable("compressed with lzma or lzip", UNPACK)),
       new Signature("894c5a4f00", new Unreadable("compressed with lzop", UNPACK)),
       new Signature("ff060000734e61507059", new Unreadable("compressed with snappy", UNPACK)),
       new Signature("255044462d3[12]2e", new Unreadable("a PDF document", EXPORT)),
       new Signature("d0cf11e0a1b11ae1", new Unreadable("an office document", EXPORT)),
-      new Signature("5041523115", new Unreadable("a Parquet file", EXPORT)),
-      new Signature("4f626a01", new Unreadable("an Avro file", EXPORT)),
-      new Signature("5345510[4-6]", new Unreadable("a SequenceFile of Hadoop", HADOOP)),
+      new Signature("50415231150[0246]15", new Unreadable("a Parquet file", EXPORT)),
+      new Signature("4f626a01(..)*6176726f2e", new Unreadable("an Avro file", EXPORT)),
+      new Signature("5345510[4-6](..)*(2e|00)", new Unreadable("a SequenceFile of Hadoop", HADOOP)),
       new Signature("4f5243(..){0,64}?00", new Unreadable("an ORC file", EXPORT)),
       new Signature("789c", new Unreadable("compressed with zlib, as in Hadoop's .deflate", HADOOP)));
   /** Such a file has no magic number. It begins with two lengths, unless it is empty. */

@@ -26,6 +26,7 @@ final class JobAnswers {
       case JobReply.NotFound(var detail) -> problem(Problem.of(Kind.NOT_FOUND, detail));
       case JobReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
       case JobReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
+      case JobReply.QueueFull(var detail) -> problem(Problem.of(Kind.CONFLICT, detail).dueToLimit(""));
       case JobReply.Unavailable(var detail) -> problem(Problem.unavailable(detail, 1));
       case JobReply.OutcomeUnknown(var detail) -> problem(Problem.outcomeUnknown(detail));
     };

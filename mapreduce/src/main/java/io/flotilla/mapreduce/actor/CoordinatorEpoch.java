@@ -22,8 +22,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -38,9 +40,11 @@ final class CoordinatorEpoch {
 
   private final MapReduceCoordinator.Setup setup;
   private final Consumer<JobCommand> propose;
-  private final Consumer<SchedulerEffect.Slow> background;
+  private final Function<SchedulerEffect.Slow, Future<?>> background;
   private final Deque<SchedulerEffect> effects = new ArrayDeque<>();
   private final Map<Long, ActorRef<JobReply>> clients = new HashMap<>();
+  /** By job. */
+  private final Map<String, Future<?>> plannings = new HashMap<>();
   private SchedulerState state;
   private boolean proposing;
   private long requests;
@@ -54,7 +58,7 @@ final class CoordinatorEpoch {
    * @param background carries out an effect that may block, and passes the result to {@link #onInput}
    */
   CoordinatorEpoch(MapReduceCoordinator.Setup setup, JobRegistry jobs, Consumer<JobCommand> propose,
-      Consumer<SchedulerEffect.Slow> background) {
+      Function<SchedulerEffect.Slow, Future<?>> background) {
     this.setup = setup;
     this.propose = propose;
     this.background = background;
@@ -96,8 +100,9 @@ final class CoordinatorEpoch {
     processEffects();
   }
 
-  /** Tells waiting clients that the outcome is unknown. They have to ask the next coordinator. */
+  /** Stops all planning, and tells waiting clients that the outcome is unknown. They have to ask the next coordinator. */
   void end() {
+    plannings.values().forEach(planning -> planning.cancel(true));
     clients.values().forEach(client -> client.tell(new JobReply.OutcomeUnknown("%s no longer coordinates jobs".formatted(setup.node()))));
     setup.events().jobs(List.of());
     setup.events().slots(Collections.emptySortedMap());
@@ -145,9 +150,24 @@ final class CoordinatorEpoch {
       case SchedulerEffect.Cancel(var node, var attempt) -> setup.workers().accept(node, new WorkerProtocol.Cancel(number(), attempt));
       case SchedulerEffect.Acknowledge(var node, var attempt) -> setup.workers().accept(node, new WorkerProtocol.Acknowledge(number(), attempt));
       case SchedulerEffect.Forget(var node, var jobId) -> setup.workers().accept(node, new WorkerProtocol.Forget(number(), jobId));
-      case SchedulerEffect.Slow slow -> background.accept(slow);
-      case SchedulerEffect.Reply(var number, var reply) -> Optional.ofNullable(clients.remove(number)).ifPresent(client -> client.tell(reply));
+      case SchedulerEffect.Slow slow -> begin(slow);
+      case SchedulerEffect.StopPlanning(var jobId) -> Optional.ofNullable(plannings.remove(jobId)).ifPresent(planning -> planning.cancel(true));
+      case SchedulerEffect.Reply(var number, var reply) -> Optional.ofNullable(clients.remove(number)).ifPresent(client -> client.tell(known(reply)));
     }
+  }
+
+  private void begin(SchedulerEffect.Slow slow) {
+    Future<?> work = background.apply(slow);
+    if (slow instanceof SchedulerEffect.Plan plan) {
+      plannings.values().removeIf(Future::isDone);
+      plannings.put(plan.jobId(), work);
+    }
+  }
+
+  /** Returns a reply that the client's node can read. */
+  private JobReply known(JobReply reply) {
+    return reply instanceof JobReply.QueueFull(var detail) && setup.level().getAsInt() < MapReduceKryo.LIMITS_LEVEL
+        ? new JobReply.Conflict(detail) : reply;
   }
 
   private void report(JobChange change) {

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.actor;
 
+import io.flotilla.codec.Since;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.scheduler.WorkerReport;
@@ -13,6 +14,10 @@ public sealed interface CoordinatorProtocol extends MapReduceCoordinator.Command
 
   /** A heartbeat; also sent at once when an attempt ends. */
   record Report(WorkerReport report) implements CoordinatorProtocol {}
+
+  /** Comes before each {@link Report} of a node that has died while it was planning this job, until the job has ended. */
+  @Since(8)
+  record DiedPlanning(String node, String jobId, int deaths) implements CoordinatorProtocol {}
 
   /** Answered when the job is planned and its output location exists, when it is refused, or after a time limit. */
   record Submit(JobSpec spec, String requestId, ActorRef<JobReply> replyTo) implements CoordinatorProtocol, ClientRequest {}

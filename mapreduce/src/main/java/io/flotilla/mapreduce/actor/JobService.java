@@ -49,11 +49,18 @@ public final class JobService implements Service {
     // A closed runner cancels each attempt at once, and the coordinator would send the next one without a pause.
     IntSupplier slots = () -> isStopping ? 0 : engine.slots().getAsInt();
     node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, slots, runner, settings, node.clock(), coordinator,
-        (to, report) -> node.send(to.node(), COORDINATOR, report))), MapReduceWorker.NAME);
+        (to, report) -> sendIfKnown(node, to.node(), report))), MapReduceWorker.NAME);
     node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
         () -> new TreeSet<>(node.directory().latest().addresses().keySet()),
         (worker, message) -> node.send(worker, MapReduceWorker.NAME, message),
-        () -> node.localReplica(Registry.META), engine.planner(), settings, node.clock(), events), node.duties()), COORDINATOR);
+        () -> node.localReplica(Registry.META), engine.planner(), runner.plannings(), node::folderLevel, () -> isStopping, settings,
+        node.clock(), events), node.duties()), COORDINATOR);
+  }
+
+  private static void sendIfKnown(NodeContext node, String to, CoordinatorProtocol report) {
+    if (!(report instanceof CoordinatorProtocol.DiedPlanning) || node.folderLevel() >= MapReduceKryo.LIMITS_LEVEL) {
+      node.send(to, COORDINATOR, report);
+    }
   }
 
   /** A client that waits at most {@code maxWait} for a coordinator. */

@@ -34,7 +34,7 @@ public final class JobsStateMachine extends RecordStateMachine<JobRegistry, JobC
 
   @Override
   protected Outcome<JobRegistry, LogReply> apply(JobRegistry registry, JobCommand command) {
-    return registry.apply(command);
+    return registry.apply(command, level());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.flotilla.codec.RecordCodec;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.PlanningMarks;
 import io.flotilla.mapreduce.scheduler.JobCommand;
 import io.flotilla.mapreduce.scheduler.JobRegistry;
 import io.flotilla.mapreduce.scheduler.LogReply;
@@ -24,7 +25,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -58,9 +63,11 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
    * @param nodes returns the nodes that should have a worker
    * @param workers sends a message to the worker of a node. The message may be lost
    * @param meta returns the local replica of {@code meta}. If there is none, messages to it are lost
+   * @param level of this node's data folder
    */
   public record Setup(String node, Supplier<SortedSet<String>> nodes, BiConsumer<String, WorkerProtocol> workers,
-      Supplier<ActorRef<RaftPeer.Command>> meta, JobPlanner planner, MapReduceSettings settings, RaftClock clock, MapReduceEvents events) {}
+      Supplier<ActorRef<RaftPeer.Command>> meta, JobPlanner planner, PlanningMarks plannings, IntSupplier level,
+      BooleanSupplier isStopping, MapReduceSettings settings, RaftClock clock, MapReduceEvents events) {}
 
   /** A request to the log that has not been answered yet. */
   private sealed interface Asked {
@@ -91,7 +98,7 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
     super(context);
     this.context = context;
     this.setup = setup;
-    this.slowEffects = new SlowEffects(setup.planner());
+    this.slowEffects = new SlowEffects(setup.planner(), setup.plannings());
     context.setLoggerName(MapReduceCoordinator.class);
     this.address = address.narrow();
     this.repliesAdapter = context.messageAdapter(Replies.class, MetaReplied::new);
@@ -126,6 +133,8 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case CoordinatorProtocol.Report(var report) -> current.ifPresent(epoch -> epoch.onInput(new SchedulerInput.Reported(report)));
+      case CoordinatorProtocol.DiedPlanning(var node, var jobId, var deaths) ->
+          current.ifPresent(epoch -> epoch.onInput(new SchedulerInput.DiedPlanning(node, jobId, deaths)));
       case CoordinatorProtocol.Submit(var spec, var requestId, var replyTo) ->
           onRequest(replyTo, number -> new SchedulerInput.SubmitRequested(number, spec, requestId));
       case CoordinatorProtocol.CancelJob(var jobId, var replyTo) -> onRequest(replyTo, number -> new SchedulerInput.CancelRequested(number, jobId));
@@ -133,6 +142,7 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
       case CoordinatorProtocol.ListJobs(var replyTo) -> onRequest(replyTo, SchedulerInput.ListRequested::new);
       case Tick _ -> onTick();
       case MetaReplied(var replies) -> replies.replies().forEach(this::onMetaReply);
+      case Settled _ when setup.isStopping().getAsBoolean() -> { } // The stop may have made it fail. The next coordinator repeats it.
       case Settled(var number, var input) -> current.filter(epoch -> epoch.number() == number).ifPresent(epoch -> epoch.onInput(input));
     }
     return this;
@@ -199,9 +209,11 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
     }
   }
 
-  private void runInBackground(long epoch, SchedulerEffect.Slow effect) {
+  private Future<?> runInBackground(long epoch, SchedulerEffect.Slow effect) {
     ActorRef<Command> self = context.getSelf();
-    blocking.execute(() -> self.tell(new Settled(epoch, slowEffects.run(effect))));
+    FutureTask<Void> work = new FutureTask<>(() -> self.tell(new Settled(epoch, slowEffects.run(effect))), null);
+    blocking.execute(work);
+    return work;
   }
 
   /** Ends the epoch or the claim. If this node still leads, it claims the coordination again. */

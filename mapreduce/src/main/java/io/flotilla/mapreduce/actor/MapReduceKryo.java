@@ -8,6 +8,9 @@ import java.util.Map;
 
 /** Registers the messages that MapReduce sends between nodes. */
 public final class MapReduceKryo extends RecordModule {
+  /** From this level on, all nodes know {@link JobReply.QueueFull} and {@link CoordinatorProtocol.DiedPlanning}. */
+  static final int LIMITS_LEVEL = 8;
+
   public MapReduceKryo() {
     super(Map.ofEntries(
         entry(500, WorkerProtocol.Announce.class),
@@ -27,6 +30,8 @@ public final class MapReduceKryo extends RecordModule {
         entry(514, JobReply.Conflict.class),
         entry(515, JobReply.Invalid.class),
         entry(516, JobReply.Unavailable.class),
-        entry(517, JobReply.OutcomeUnknown.class)));
+        entry(517, JobReply.OutcomeUnknown.class),
+        entry(518, JobReply.QueueFull.class),
+        entry(519, CoordinatorProtocol.DiedPlanning.class)));
   }
 }

@@ -55,7 +55,7 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
    * @param reports sends a report to the coordinator. The report may be lost
    */
   public record Setup(String node, IntSupplier slots, TaskRunner runner, MapReduceSettings settings, RaftClock clock,
-      KnownCoordinator coordinator, BiConsumer<KnownCoordinator.CoordinatorRef, CoordinatorProtocol.Report> reports) {
+      KnownCoordinator coordinator, BiConsumer<KnownCoordinator.CoordinatorRef, CoordinatorProtocol> reports) {
     /** Reports go straight to the coordinator's actor. */
     public Setup(String node, IntSupplier slots, TaskRunner runner, MapReduceSettings settings, RaftClock clock,
         KnownCoordinator coordinator) {
@@ -213,6 +213,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
       List<RunningAttempt> attempts = Stream.concat(
           running.values().stream().map(run -> new RunningAttempt(run.work().id(), run.progress(), millisSince(run.startedNanos()))),
           ended.values().stream().skip(OUTCOMES_PER_REPORT).map(end -> new RunningAttempt(end.id(), FINISHED, end.millis()))).toList();
+      setup.runner().plannings().deaths()
+          .forEach((jobId, deaths) -> setup.reports().accept(current, new CoordinatorProtocol.DiedPlanning(setup.node(), jobId, deaths)));
       reports++;
       setup.reports().accept(current, new CoordinatorProtocol.Report(new WorkerReport(site, reports, setup.slots().getAsInt(), attempts,
           ended.values().stream().limit(OUTCOMES_PER_REPORT).toList(), new TreeSet<>(known.keySet()))));

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.actor;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobRefusedException.Reason;
+import io.flotilla.mapreduce.job.PlanningMarks;
 import io.flotilla.mapreduce.scheduler.SchedulerEffect.AbortOutput;
 import io.flotilla.mapreduce.scheduler.SchedulerEffect.CommitOutput;
 import io.flotilla.mapreduce.scheduler.SchedulerEffect.Plan;
@@ -14,10 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out the effects that may block. Each gives the scheduler's next input. Thread-safe. */
-record SlowEffects(JobPlanner planner) {
+record SlowEffects(JobPlanner planner, PlanningMarks plannings) {
   private static final Logger LOG = LoggerFactory.getLogger(SlowEffects.class);
 
   SchedulerInput run(Slow effect) {
+    return effect instanceof Plan plan ? plannings.during(plan.jobId(), () -> resultOf(plan)) : resultOf(effect);
+  }
+
+  private SchedulerInput resultOf(Slow effect) {
     try {
       return attempt(effect);
     } catch (JobRefusedException refused) {

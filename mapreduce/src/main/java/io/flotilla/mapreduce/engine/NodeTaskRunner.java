@@ -10,6 +10,7 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.PlanningMarks;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
@@ -27,8 +28,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +54,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
   private final SegmentServer server;
   private final ChildPool.Host host;
   private final AttemptFiles attemptFiles;
+  private final PlanningFiles planningFiles;
   private final MemoryWatch memory = new MemoryWatch();
   private final Map<String, ChildPool> pools = new ConcurrentHashMap<>();
   private final Map<AttemptId, ChildAttempt> attempts = new ConcurrentHashMap<>();
@@ -72,6 +76,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
     this.environment = environment;
     this.host = new ChildPool.Host(environment, folder, store, this::executeUnlessClosed, this::evictIdleChild, taskMemoryBytes, memory);
     this.attemptFiles = new AttemptFiles(folder.resolve("attempts"));
+    this.planningFiles = new PlanningFiles(folder.resolve("attempts"));
     this.server = SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(),
         settings.tls().map(TlsFiles::new));
     Background.repeat("The check of jobs' JVMs", clock, LOOK_INTERVAL, () -> look(System.nanoTime()));
@@ -90,6 +95,11 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
       attempt.outcome.complete(new TaskOutcome.Cancelled()); // The node stops, and its worker ends only after this runner.
     }
     return attempt.outcome;
+  }
+
+  @Override
+  public PlanningMarks plannings() {
+    return planningFiles;
   }
 
   @Override
@@ -117,6 +127,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
       endPool(jobId);
       environment.folder().removeJob(jobId);
       attemptFiles.removeJob(jobId);
+      planningFiles.removeJob(jobId);
     }, this::executeUnlessClosed));
   }
 
@@ -141,6 +152,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
   @Override
   public void close() {
     clock.shutdownNow();
+    planningFiles.close();
     threads.shutdown();
     attempts.values().forEach(ChildAttempt::cancel);
     attempts.keySet().forEach(attemptFiles::remove); // An attempt that waits for the store may end too late.
@@ -183,7 +195,7 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
       try {
         child.awaitReady(spec.options().taskTimeoutOr(environment.settings().taskTimeout()));
         pool.prepare(child);
-        T answer = question.ask(child);
+        T answer = askUntilInterrupted(child, question);
         pool.giveBack(child);
         return answer;
       } catch (JobRefusedException | IOException refused) {
@@ -198,6 +210,23 @@ public final class NodeTaskRunner implements TaskRunner, JobProbe {
       throw JobRefusedException.invalid("cannot start a JVM for the code of job %s: %s".formatted(spec.withoutOptions().job(), e));
     } finally {
       endPool(id);
+    }
+  }
+
+  /** A read from a child ignores interrupts. So another thread reads, and the refusal after an interrupt kills the child. */
+  private <T> T askUntilInterrupted(Child child, Question<T> question) throws Child.GoneException, JobRefusedException {
+    Future<T> answer = threads.submit(() -> question.ask(child));
+    try {
+      return answer.get();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw JobRefusedException.invalid("the planning was cancelled");
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case Child.GoneException gone -> throw gone;
+        case JobRefusedException refused -> throw refused;
+        default -> throw new IllegalStateException(e.getCause());
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.util.Native;
+import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.os.LibraryFolder;
 import io.flotilla.text.FileKind;
 import java.io.BufferedInputStream;
@@ -16,25 +17,34 @@ import org.apache.commons.io.IOUtils;
 import org.apache.commons.lang3.ArrayUtils;
 import org.tukaani.xz.XZInputStream;
 
-/** Opens compressed streams. Each reads all members of its file, and fails if the file ends within one. */
-final class Decompressors {
+/**
+ * Opens compressed streams. Each reads all members of its file, and fails if the file ends within one.
+ *
+ * @param scratch a folder for zstd's native library, if the folder of temporary files allows no programs
+ * @param dictionaryKib how much of the heap xz may use
+ */
+record Decompressors(Path scratch, int dictionaryKib) {
   /** One class of each jar that this class needs, directly or through Commons Compress. */
   static final List<Class<?>> LIBRARIES =
       List.of(GzipCompressorInputStream.class, IOUtils.class, ArrayUtils.class, Hex.class, XZInputStream.class, Native.class);
 
-  /** The dictionary is on the heap. {@code xz -9} needs 65 MiB. */
-  private static final int XZ_MEMORY_KIB = 72 * 1024;
+  /** {@code xz -9} needs 65 MiB. */
+  private static final long MIN_DICTIONARY_BYTES = 72 << 20;
+  /** The largest that zstd writes. The window is outside the heap, and only its filled part counts towards the task's memory. */
+  private static final int ZSTD_WINDOW_BITS = 31;
   private static final int BUFFER_BYTES = 64 * 1024;
 
-  private Decompressors() {}
+  static Decompressors of(MapReduceSettings settings) {
+    long dictionaryBytes = Math.clamp(settings.builtInHeapBytes() / 2, MIN_DICTIONARY_BYTES, Integer.MAX_VALUE);
+    return new Decompressors(Path.of(settings.directory()), (int) (dictionaryBytes / 1024));
+  }
 
-  /** {@code scratch} is a folder for zstd's native library, if the folder of temporary files allows no programs. */
-  static InputStream open(FileKind.Compression compression, InputStream compressed, Path scratch) throws IOException {
-    InputStream in = new BufferedInputStream(compressed, BUFFER_BYTES);
+  InputStream open(FileKind.Compression compression, InputStream compressed) throws IOException {
+    BufferedInputStream in = new BufferedInputStream(compressed, BUFFER_BYTES);
     return switch (compression) {
-      case GZIP -> GzipCompressorInputStream.builder().setInputStream(in).setDecompressConcatenated(true).get();
-      case BZIP2 -> new BZip2CompressorInputStream(in, true);
-      case XZ -> new XZInputStream(in, XZ_MEMORY_KIB);
+      case GZIP -> new Members(in, GzipCompressorInputStream::new);
+      case BZIP2 -> new Members(in, BZip2CompressorInputStream::new);
+      case XZ -> new XZInputStream(in, dictionaryKib);
       case ZSTD -> zstd(in, scratch);
     };
   }
@@ -47,6 +57,6 @@ final class Decompressors {
         throw new IOException("cannot load zstd's native library: " + e.getMessage(), e);
       }
     }
-    return new ZstdInputStreamNoFinalizer(in);
+    return new ZstdInputStreamNoFinalizer(in).setLongMax(ZSTD_WINDOW_BITS);
   }
 }

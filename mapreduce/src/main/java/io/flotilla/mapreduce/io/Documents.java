@@ -24,7 +24,7 @@ final class Documents implements AutoCloseable {
   private final Optional<RecordStore> store;
   private final boolean asText;
   private final Optional<Charset> encoding;
-  private final Path scratch;
+  private final Decompressors decompressors;
   private final int maxRecordBytes;
   private Iterator<RecordStore.Item> items = Collections.emptyIterator();
   private Optional<TableInput> rows = Optional.empty();
@@ -37,15 +37,14 @@ final class Documents implements AutoCloseable {
    * Opens nothing yet.
    *
    * @param asText whether documents are decoded by {@link TextStream}. Otherwise they are read as they are stored
-   * @param scratch see {@link Decompressors#open}
    */
-  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Optional<Charset> encoding, Path scratch,
+  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Optional<Charset> encoding, Decompressors decompressors,
       int maxRecordBytes) {
     this.ranges = ranges.iterator();
     this.store = store;
     this.asText = asText;
     this.encoding = encoding;
-    this.scratch = scratch;
+    this.decompressors = decompressors;
     this.maxRecordBytes = maxRecordBytes;
   }
 
@@ -133,7 +132,7 @@ final class Documents implements AutoCloseable {
 
   /** The first line begins with its byte order mark, so it belongs to the first range, even if that ends within the mark. */
   private Document whole(InputStream stored, long endByte) throws IOException {
-    TextStream text = asText ? TextStream.of(source, stored, scratch) : new TextStream(stored, 0, false);
+    TextStream text = asText ? TextStream.of(source, stored, decompressors) : new TextStream(stored, 0, false);
     return new Document(source, text.bytes(), encodingUnless(text.hasMark()), text.offset(), false,
         endByte == 0 ? 0 : Math.max(endByte, text.offset() + 1));
   }

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.codec.Level;
 import io.flotilla.kv.KeySizes;
+import io.flotilla.mapreduce.job.GlobLimits;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobOptions;
 import io.flotilla.mapreduce.job.JobPlan;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,6 +44,7 @@ public final class FileJobPlanner implements JobPlanner {
   private final KeySizes sizes;
   private final JobObjects objects;
   private final IntSupplier level;
+  private final Semaphore largePlanning = new Semaphore(1, true);
 
   /** Creates a planner for jobs without objects. */
   public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes) {
@@ -68,19 +71,22 @@ public final class FileJobPlanner implements JobPlanner {
 
   @Override
   public JobPlan plan(JobSpec spec, int slots) throws JobRefusedException {
-    try {
+    try (InputTally tally = new InputTally(largePlanning)) {
       checkOptions(spec);
+      checkInputs(spec);
       int reducers = reducers(spec, slots);
       JobProbe.Traits traits = probe.traits(spec);
       Decoding.check(spec, traits);
       outputOf(spec).requireAvailable();
       Leftovers leftovers = new Leftovers();
-      List<InputSplit> splits = splits(spec, traits, slots, leftovers);
-      ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots), leftovers);
+      List<InputSplit> splits = splits(spec, traits, slots, leftovers, tally);
+      ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots), leftovers, tally);
       List<InputSplit> all = concat(splits, inObjects.byNodes());
       PlanLimits.checkTasks(all.size(), reducers);
-      return new JobPlan(leftovers.countedIn(all), reducers,
+      JobPlan plan = new JobPlan(leftovers.countedIn(all), reducers,
           traits.totalOrder() ? Boundaries.of(probe, spec, concat(splits, inObjects.asFiles()), reducers) : List.of());
+      PlanLimits.checkNames(plan);
+      return plan;
     } catch (ObjectException e) {
       throw JobRefusedException.invalid(e.getMessage());
     } catch (IOException | UncheckedIOException e) {
@@ -135,6 +141,17 @@ public final class FileJobPlanner implements JobPlanner {
     }
   }
 
+  /** An older coordinator may have stored the job without a look at its globs. */
+  private static void checkInputs(JobSpec spec) throws JobRefusedException {
+    if (spec.input().isEmpty()) {
+      throw JobRefusedException.invalid("a job needs an input: globs of absolute paths, or kv:PREFIX");
+    }
+    Optional<String> excess = GlobLimits.excessOf(spec);
+    if (excess.isPresent()) {
+      throw JobRefusedException.invalid(excess.get());
+    }
+  }
+
   private int reducers(JobSpec spec, int slots) throws JobRefusedException {
     if (spec.reducers() < 0 || spec.reducers() > JobSpec.MAX_REDUCERS) {
       throw JobRefusedException.invalid("reducers = %d: must be from 1 to %d, or 0 for the cluster's default"
@@ -149,11 +166,8 @@ public final class FileJobPlanner implements JobPlanner {
     return settings.defaultReducers() > 0 ? settings.defaultReducers() : Math.clamp(slots, 1, JobSpec.MAX_REDUCERS);
   }
 
-  private List<InputSplit> splits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers)
+  private List<InputSplit> splits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers, InputTally tally)
       throws IOException, JobRefusedException {
-    if (spec.input().isEmpty()) {
-      throw JobRefusedException.invalid("a job needs an input: globs of absolute paths, or kv:PREFIX");
-    }
     List<InputSplit> splits = new ArrayList<>();
     for (String input : StorePlaces.distinctInputs(spec)) {
       Optional<TablePlace> table = TablePlace.of(input);
@@ -161,7 +175,7 @@ public final class FileJobPlanner implements JobPlanner {
     }
     List<String> globs = spec.input().stream().filter(JobSpec::isPath).toList();
     if (!globs.isEmpty()) {
-      splits.addAll(fileSplits(Globs.find(globs, leftovers), traits, Math.max(1, slots)));
+      splits.addAll(fileSplits(Globs.find(globs, leftovers, tally), traits, Math.max(1, slots)));
     }
     return splits;
   }
@@ -170,8 +184,10 @@ public final class FileJobPlanner implements JobPlanner {
     List<Globs.InputFile> toCut = new ArrayList<>();
     List<Globs.InputFile> whole = new ArrayList<>();
     for (Globs.InputFile file : files) {
+      InputTally.throwIfCancelled();
       (traits.cutsFiles() && canBeCut(file) ? toCut : whole).add(file);
     }
+    PlanLimits.checkSize(toCut, settings);
     return FileSplits.of(whole, toCut, settings, slots);
   }
 
@@ -181,10 +197,10 @@ public final class FileJobPlanner implements JobPlanner {
     }
   }
 
-  private ObjectSplits objectSplits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers)
+  private ObjectSplits objectSplits(JobSpec spec, JobProbe.Traits traits, int slots, Leftovers leftovers, InputTally tally)
       throws IOException, JobRefusedException {
     List<ObjectPlace> globs = spec.input().stream().flatMap(input -> ObjectPlace.of(input).stream()).toList();
-    return new ObjectSplits(new ObjectGlobs(objects, leftovers).find(globs), traits.cutsFiles(), settings, slots);
+    return new ObjectSplits(new ObjectGlobs(objects, leftovers, tally).find(globs), traits.cutsFiles(), settings, slots);
   }
 
   private static List<InputSplit> concat(List<InputSplit> first, List<InputSplit> second) {

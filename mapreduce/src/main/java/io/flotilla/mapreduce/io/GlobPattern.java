@@ -1,136 +1,130 @@
 package io.flotilla.mapreduce.io;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
- * Translates a glob into a regular expression for whole paths, by the rules of the shell. {@code *}, {@code ?} and
- * {@code [a-z]} match within one name, and never the dot that begins a hidden name. Two stars also match across folders, and as
- * a whole name they may match no folder at all. Braces list alternatives or a range. A backslash escapes a special character.
+ * Matches whole paths by the rules of the shell. {@code *}, {@code ?} and {@code [a-z]} match within one name, and never the dot that
+ * begins a hidden name. Two stars also match across folders, and as a whole name they may match no folder at all. Braces list
+ * alternatives or a range. A backslash escapes a special character.
+ *
+ * <p>A glob is a list of steps. A match follows all ways through them at once, as in Thompson's construction, and takes each step at most
+ * once at each position of the path. So it never backtracks, and needs no recursion.
  */
-final class GlobPattern {
-  /** Holds unless the next character is the dot that begins a hidden name. */
-  private static final String VISIBLE = "(?!(?<=/)\\.)";
-  private static final Pattern RANGE = Pattern.compile("\\{(\\d{1,9})\\.\\.(\\d{1,9})}");
-  private static final Pattern NAMED_CLASS =
-      Pattern.compile("\\[:(alnum|alpha|blank|cntrl|digit|graph|lower|print|punct|space|upper|xdigit):]");
-  private static final int MAX_RANGE = 10_000;
+record GlobPattern(List<Step> steps) {
+  sealed interface Step {
+    record Literal(int codePoint) implements Step {}
 
-  private final String glob;
-  private final StringBuilder regex = new StringBuilder();
-  private int at;
-  private int openBraces;
+    /** One character of a name. */
+    record OneOf(IntPredicate members) implements Step {}
 
-  private GlobPattern(String glob) {
-    this.glob = glob;
+    record Star(boolean crossesFolders) implements Step {}
+
+    /** Any number of times a slash and a visible name. */
+    record AnyFolders() implements Step {}
+
+    /** A number of this range, with leading zeros up to the width. */
+    record Numbers(int first, int last, int width) implements Step {}
+
+    /** Takes no character, and continues with each of these later steps. */
+    record Fork(List<Integer> targets) implements Step {}
   }
 
-  /** Throws a {@link PatternSyntaxException} if the glob is malformed. */
-  static Pattern of(String glob) {
-    return Pattern.compile(new GlobPattern(glob).translate(), Pattern.DOTALL | Pattern.UNICODE_CHARACTER_CLASS);
+  private static final int MAX_DIGITS = 9;
+
+  /** Throws a {@link java.util.regex.PatternSyntaxException} if the glob is malformed. */
+  static GlobPattern of(String glob) {
+    return new GlobPattern(new GlobParser(glob).steps());
   }
 
-  private String translate() {
-    while (at < glob.length()) {
-      regex.append(nextPart());
-    }
-    require(openBraces == 0, "a { has no }");
-    return regex.toString();
+  boolean matches(String path) {
+    return new Match(path).stepsAtEnd().get(steps.size());
   }
 
-  private String nextPart() {
-    if (take("/**/")) {
-      at--; // The last slash may begin another such name.
-      return "(?:/[^./][^/]*+)*";
-    }
-    if (take("**")) {
-      return VISIBLE + "[^/]*(?:/(?!\\.)[^/]*)*";
-    }
-    Matcher range = RANGE.matcher(glob).region(at, glob.length());
-    if (range.lookingAt()) {
-      at = range.end();
-      return numbers(range.group(1), range.group(2));
-    }
-    int next = nextCodePoint();
-    return switch (next) {
-      case '*' -> VISIBLE + "[^/]*";
-      case '?' -> VISIBLE + "[^/]";
-      case '[' -> VISIBLE + "(?!/)" + characterClass();
-      case '\\' -> literal(nextCodePoint());
-      case '{', ',', '}' -> braces(next);
-      default -> literal(next);
-    };
+  boolean mayMatchWithin(String folder) {
+    return !new Match(folder.endsWith("/") ? folder : folder + "/").stepsAtEnd().isEmpty();
   }
 
-  private String braces(int next) {
-    if (next == '{') {
-      openBraces++;
-      return "(?:";
-    }
-    if (openBraces == 0) {
-      return literal(next);
-    }
-    openBraces -= next == '}' ? 1 : 0;
-    return next == '}' ? ")" : "|";
-  }
+  /** The steps that can begin at each position of one path. The index after the last step stands for the end of the glob. */
+  private final class Match {
+    private final int[] path;
+    private final BitSet[] reached;
 
-  /** As in the shell, a leading zero gives all numbers the same width. */
-  private String numbers(String one, String other) {
-    int first = Math.min(Integer.parseInt(one), Integer.parseInt(other));
-    int last = Math.max(Integer.parseInt(one), Integer.parseInt(other));
-    require(last - first < MAX_RANGE, "a range must have at most %d numbers".formatted(MAX_RANGE));
-    int width = one.matches("0.+") || other.matches("0.+") ? Math.max(one.length(), other.length()) : 1;
-    return IntStream.rangeClosed(first, last).mapToObj(Integer::toString)
-        .map(digits -> "0".repeat(Math.max(0, width - digits.length())) + digits).collect(Collectors.joining("|", "(?:", ")"));
-  }
+    Match(String text) {
+      path = text.codePoints().toArray();
+      reached = new BitSet[path.length + 1];
+      Arrays.setAll(reached, _ -> new BitSet());
+    }
 
-  /** A {@code ]} in the first place is a member, and so is a hyphen in the first or the last place. */
-  private String characterClass() {
-    StringBuilder members = new StringBuilder(take("!") || take("^") ? "[^" : "[");
-    do {
-      require(at < glob.length(), "a [ has no ]");
-      Matcher named = NAMED_CLASS.matcher(glob).region(at, glob.length());
-      if (named.lookingAt()) {
-        at = named.end();
-        members.append("\\p{Is").append(named.group(1)).append('}');
-      } else {
-        members.append(member());
-        if (!glob.startsWith("-]", at) && take("-")) {
-          members.append('-').append(member());
+    BitSet stepsAtEnd() {
+      reached[0].set(0);
+      for (int at = 0; at <= path.length; at++) {
+        for (int step = reached[at].nextSetBit(0); step >= 0 && step < steps.size(); step = reached[at].nextSetBit(step + 1)) {
+          take(step, at);
         }
       }
-    } while (!take("]"));
-    return members.append(']').toString();
-  }
+      return reached[path.length];
+    }
 
-  private String member() {
-    int next = nextCodePoint();
-    return literal(next == '\\' ? nextCodePoint() : next);
-  }
+    private void take(int step, int at) {
+      boolean hasMore = at < path.length;
+      switch (steps.get(step)) {
+        case Step.Literal(int codePoint) -> reachIf(hasMore && path[at] == codePoint, step + 1, at + 1);
+        case Step.OneOf(var members) -> reachIf(isVisibleInName(at) && members.test(path[at]), step + 1, at + 1);
+        case Step.Star(boolean crossesFolders) -> {
+          reachIf(!beginsHiddenName(at), step + 1, at);
+          reachIf(isVisibleInName(at) || (crossesFolders && isSlash(at)), step, at + 1);
+        }
+        case Step.AnyFolders _ -> {
+          reached[at].set(step + 1);
+          if (isSlash(at) && isVisibleInName(at + 1)) {
+            reached[endOfName(at + 1)].set(step);
+          }
+        }
+        case Step.Numbers numbers -> takeNumbers(numbers, step, at);
+        case Step.Fork(var targets) -> targets.forEach(reached[at]::set);
+      }
+    }
 
-  private static String literal(int codePoint) {
-    return "\\x{" + Integer.toHexString(codePoint) + "}";
-  }
+    private void takeNumbers(Step.Numbers numbers, int step, int at) {
+      int number = 0;
+      for (int digits = 1; digits <= MAX_DIGITS && isDigit(at + digits - 1); digits++) {
+        number = number * 10 + path[at + digits - 1] - '0';
+        boolean hasWidth = digits == numbers.width() || (digits > numbers.width() && path[at] != '0');
+        reachIf(hasWidth && number >= numbers.first() && number <= numbers.last(), step + 1, at + digits);
+      }
+    }
 
-  private boolean take(String text) {
-    boolean follows = glob.startsWith(text, at);
-    at += follows ? text.length() : 0;
-    return follows;
-  }
+    private void reachIf(boolean fits, int step, int at) {
+      if (fits) {
+        reached[at].set(step);
+      }
+    }
 
-  private int nextCodePoint() {
-    require(at < glob.length(), "it ends too early");
-    int codePoint = glob.codePointAt(at);
-    at += Character.charCount(codePoint);
-    return codePoint;
-  }
+    private int endOfName(int from) {
+      int end = from;
+      while (end < path.length && !isSlash(end)) {
+        end++;
+      }
+      return end;
+    }
 
-  private void require(boolean holds, String rule) {
-    if (!holds) {
-      throw new PatternSyntaxException(rule, glob, at);
+    private boolean isVisibleInName(int at) {
+      return at < path.length && !isSlash(at) && !beginsHiddenName(at);
+    }
+
+    private boolean beginsHiddenName(int at) {
+      return at > 0 && at < path.length && path[at] == '.' && isSlash(at - 1);
+    }
+
+    private boolean isSlash(int at) {
+      return at < path.length && path[at] == '/';
+    }
+
+    private boolean isDigit(int at) {
+      return at < path.length && path[at] >= '0' && path[at] <= '9';
     }
   }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -22,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 /** Finds the files that match globs, and their sizes. {@link GlobPattern} has the syntax. Globs match files, but not folders. */
@@ -45,26 +42,26 @@ final class Globs {
    *
    * @throws JobRefusedException if a glob is malformed, relative or without a match, or if a file cannot be read
    */
-  static List<InputFile> find(List<String> globs, Leftovers leftovers) throws JobRefusedException {
+  static List<InputFile> find(List<String> globs, Leftovers leftovers, InputTally tally) throws JobRefusedException {
     Map<String, InputFile> files = new TreeMap<>();
     for (String glob : globs) {
-      SortedMap<String, InputFile> found = find(glob, leftovers);
+      SortedMap<String, InputFile> found = find(glob, leftovers, tally);
       if (found.isEmpty()) {
         throw JobRefusedException.invalid("no file matches the input \"%s\"%s".formatted(glob, leftovers.hint()));
       }
+      found.keySet().forEach(tally::add);
       files.putAll(found);
-      PlanLimits.checkFiles(files.size());
     }
     return onceEach(files.keySet().stream().map(Path::of).toList()).stream().map(Path::toString).sorted().map(files::get).toList();
   }
 
-  private static SortedMap<String, InputFile> find(String glob, Leftovers leftovers) throws JobRefusedException {
+  private static SortedMap<String, InputFile> find(String glob, Leftovers leftovers, InputTally tally) throws JobRefusedException {
     if (!glob.startsWith("/")) {
       throw JobRefusedException.invalid("the input \"%s\" must be an absolute path that is the same on all nodes, or kv:PREFIX"
           .formatted(glob));
     }
     Path normal = pathOf(glob); // No path of a walk has doubled slashes, "." or "..".
-    return isPlain(normal.toString()) ? single(normal) : walk(normal.toString(), leftovers);
+    return isPlain(normal.toString()) ? single(normal) : walk(normal.toString(), leftovers, tally);
   }
 
   private static boolean isPlain(String glob) {
@@ -82,30 +79,27 @@ final class Globs {
     return found;
   }
 
-  private static SortedMap<String, InputFile> walk(String glob, Leftovers leftovers) throws JobRefusedException {
-    Predicate<String> pattern = patternOf(glob, glob);
-    PathMatcher matcher = path -> pattern.test(path.toString()) && !leftovers.ignores(glob, path.toString());
+  private static SortedMap<String, InputFile> walk(String glob, Leftovers leftovers, InputTally tally) throws JobRefusedException {
+    Walk walk = new Walk(glob, patternOf(glob, glob), leftovers, tally);
     Path root = root(glob);
-    PathMatcher mayHideMatches = path -> mayContainMatches(glob, path) && !leftovers.ignores(glob, path.toString());
-    SortedMap<String, InputFile> found = new TreeMap<>();
-    if (Files.isDirectory(root)) {
-      for (Path path : matches(root, matcher, mayHideMatches, depth(glob, root))) {
-        add(path, found);
+    try {
+      if (Files.isDirectory(root)) {
+        Files.walkFileTree(root, EnumSet.of(FileVisitOption.FOLLOW_LINKS), depth(glob, root), walk);
       }
+    } catch (IOException e) {
+      throw JobRefusedException.invalid("the input's folder %s cannot be listed: %s".formatted(root, e));
+    }
+    SortedMap<String, InputFile> found = new TreeMap<>();
+    for (Path path : walk.matches) {
+      add(path, found);
     }
     return found;
   }
 
-  @SuppressWarnings("JdkObsolete") // Only hitEnd says whether a longer path could match.
-  private static boolean mayContainMatches(String glob, Path folder) {
-    Matcher start = GlobPattern.of(glob).matcher(folder + "/");
-    return start.matches() || start.hitEnd();
-  }
-
   /** {@code input} is the glob as the user has written it. */
-  static Predicate<String> patternOf(String glob, String input) throws JobRefusedException {
+  static GlobPattern patternOf(String glob, String input) throws JobRefusedException {
     try {
-      return GlobPattern.of(glob).asMatchPredicate();
+      return GlobPattern.of(glob);
     } catch (PatternSyntaxException e) {
       throw JobRefusedException.invalid("the input \"%s\" is not a valid glob: %s".formatted(input, e.getDescription()));
     }
@@ -115,6 +109,7 @@ final class Globs {
   private static Collection<Path> onceEach(List<Path> files) {
     Map<Path, Path> byPlace = new HashMap<>();
     for (Path file : files.stream().sorted().toList()) {
+      InputTally.throwIfCancelled();
       Path place = placeOf(file);
       byPlace.merge(place, file, (first, later) -> later.equals(place) ? later : first);
     }
@@ -145,37 +140,59 @@ final class Globs {
     return glob.contains("**") ? Integer.MAX_VALUE : (int) names - root.getNameCount();
   }
 
-  private static List<Path> matches(Path root, PathMatcher matcher, PathMatcher mayHideMatches, int depth) throws JobRefusedException {
-    List<Path> matches = new ArrayList<>();
-    try {
-      Files.walkFileTree(root, EnumSet.of(FileVisitOption.FOLLOW_LINKS), depth, new SimpleFileVisitor<>() {
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-          if (!attributes.isDirectory() && matcher.matches(file)) {
-            matches.add(file);
-          }
-          return matches.size() > PlanLimits.MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
-        }
+  /** Collects the matches of one glob. */
+  private static final class Walk extends SimpleFileVisitor<Path> {
+    private final List<Path> matches = new ArrayList<>();
+    private final String glob;
+    private final GlobPattern pattern;
+    private final Leftovers leftovers;
+    private final InputTally tally;
 
-        // If a folder without permission or a broken link matches, the later check reports the error.
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-          boolean hasNothingNew = failure instanceof FileSystemLoopException || failure instanceof NoSuchFileException;
-          if (matcher.matches(file)) {
-            matches.add(file);
-          } else if (!hasNothingNew && mayHideMatches.matches(file)) {
-            throw failure;
-          }
-          return FileVisitResult.CONTINUE;
-        }
-      });
-    } catch (IOException e) {
-      throw JobRefusedException.invalid("the input's folder %s cannot be listed: %s".formatted(root, e));
+    Walk(String glob, GlobPattern pattern, Leftovers leftovers, InputTally tally) {
+      this.glob = glob;
+      this.pattern = pattern;
+      this.leftovers = leftovers;
+      this.tally = tally;
     }
-    return matches;
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+      InputTally.throwIfCancelled();
+      return pattern.mayMatchWithin(folder.toString()) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      InputTally.throwIfCancelled();
+      if (!attributes.isDirectory() && pattern.matches(file.toString())) {
+        collect(file);
+      }
+      return FileVisitResult.CONTINUE;
+    }
+
+    // If a folder without permission or a broken link matches, the later check reports the error.
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+      boolean hasNothingNew = failure instanceof FileSystemLoopException || failure instanceof NoSuchFileException;
+      if (pattern.matches(file.toString())) {
+        collect(file);
+      } else if (!hasNothingNew && pattern.mayMatchWithin(file.toString()) && !leftovers.ignores(glob, file.toString())) {
+        throw failure;
+      }
+      return FileVisitResult.CONTINUE;
+    }
+
+    /** The tally counts leftovers too, because their names are kept. */
+    private void collect(Path file) {
+      tally.add(file.toString());
+      if (!leftovers.ignores(glob, file.toString())) {
+        matches.add(file);
+      }
+    }
   }
 
   private static void add(Path path, SortedMap<String, InputFile> found) throws JobRefusedException {
+    InputTally.throwIfCancelled();
     if (!pathOf(path.toString()).equals(path)) { // A plan keeps the name as text.
       throw JobRefusedException.invalid("the input %s cannot be read: %s".formatted(path, Locales.ruleForNames()));
     }

@@ -28,6 +28,7 @@ final class ObjectSplits {
       boolean canBeCut = cutsFiles && TextStream.canBeCut(layout.object().place().toString(), layout.head());
       (canBeCut ? toCut : whole).add(new Stretch(layout.object(), canBeCut, 0, layout.extents()));
     }
+    PlanLimits.checkSize(toCut, settings);
   }
 
   List<InputSplit> byNodes() {

@@ -7,7 +7,6 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.MapReduceSettings.OversizedRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +34,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
    */
   public static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, List<InputRange> ranges, Decoding decoding,
       MapReduceSettings settings, Optional<RecordStore> store) {
-    Documents documents = new Documents(ranges, store, format.cutsFiles(), decoding.encoding(), Path.of(settings.directory()),
+    Documents documents = new Documents(ranges, store, format.cutsFiles(), decoding.encoding(), Decompressors.of(settings),
         settings.maxRecordBytes());
     RecordReader<?, ?> reader = switch (format) {
       case InputFormat.Lines _ -> new LineReader<>(documents, settings, true,

@@ -18,7 +18,12 @@ final class StorePlaces {
           "the output \"%s\" must not be part of the input, because a repeated task would read it".formatted(spec.output()));
     }
     List<String> prefixes = inputs.stream().filter(input -> input.startsWith(JobSpec.STORE)).toList();
-    return inputs.stream().filter(input -> prefixes.stream().noneMatch(other -> input.startsWith(other) && !input.equals(other))).toList();
+    return inputs.stream().filter(input -> !isWithinAnother(input, prefixes)).toList();
+  }
+
+  private static boolean isWithinAnother(String input, List<String> prefixes) {
+    InputTally.throwIfCancelled();
+    return prefixes.stream().anyMatch(other -> input.startsWith(other) && !input.equals(other));
   }
 
   private static boolean includes(String place, String other) {

@@ -10,8 +10,8 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import org.apache.commons.io.input.ReaderInputStream;
+import org.tukaani.xz.MemoryLimitException;
 
 /**
  * The text of a whole document as UTF-8, whichever compression and encoding it has.
@@ -49,14 +49,13 @@ record TextStream(InputStream bytes, long offset, boolean hasMark) {
   /**
    * Opens the text.
    *
-   * @param scratch see {@link Decompressors#open}
    * @throws UnreadableInputException now or during a later read
    */
-  static TextStream of(String source, InputStream stored, Path scratch) throws IOException {
-    return of(source, stored, scratch, 0);
+  static TextStream of(String source, InputStream stored, Decompressors decompressors) throws IOException {
+    return of(source, stored, decompressors, 0);
   }
 
-  private static TextStream of(String source, InputStream stored, Path scratch, int compressions) throws IOException {
+  private static TextStream of(String source, InputStream stored, Decompressors decompressors, int compressions) throws IOException {
     PushbackInputStream in = new PushbackInputStream(stored, FileKind.HEAD_BYTES);
     byte[] head = in.readNBytes(FileKind.HEAD_BYTES);
     in.unread(head);
@@ -65,7 +64,7 @@ record TextStream(InputStream bytes, long offset, boolean hasMark) {
       case FileKind.Compressed _ when compressions == MAX_COMPRESSIONS -> throw new UnreadableInputException(source,
           new FileKind.Unreadable("compressed more than %d times".formatted(MAX_COMPRESSIONS), "unpack it first"));
       case FileKind.Compressed kind ->
-          of(source, new Decoded(source, kind, () -> Decompressors.open(kind.compression(), in, scratch)), scratch, compressions + 1);
+          of(source, new Decoded(source, kind, () -> decompressors.open(kind.compression(), in)), decompressors, compressions + 1);
       case FileKind.Text kind -> {
         in.skipNBytes(kind.markBytes());
         yield canBeCut(kind) ? new TextStream(in, kind.markBytes(), hasMark(kind))
@@ -108,8 +107,15 @@ record TextStream(InputStream bytes, long offset, boolean hasMark) {
       return switch (failure) {
         case UnreadableInputException known -> known;
         case ObjectException ofStore -> ofStore; // The bytes are not to blame, and another attempt may succeed.
+        case MemoryLimitException tooLarge -> new UnreadableInputException(source, dictionaryOf(tooLarge));
         default -> new UnreadableInputException(source, kind, failure);
       };
+    }
+
+    private static FileKind.Unreadable dictionaryOf(MemoryLimitException tooLarge) {
+      return new FileKind.Unreadable(
+          "compressed with xz, and needs %d MiB of memory".formatted(Math.ceilDiv(tooLarge.getMemoryNeeded(), 1024)),
+          "the limit is %d MiB, so raise flotilla.mapreduce.child.heap to twice the need".formatted(tooLarge.getMemoryLimit() / 1024));
     }
 
     @Override

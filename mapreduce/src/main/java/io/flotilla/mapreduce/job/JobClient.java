@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.job;
 
+import io.flotilla.codec.Since;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -38,6 +39,10 @@ public interface JobClient {
     record Conflict(String detail) implements JobReply {}
 
     record Invalid(String detail) implements JobReply {}
+
+    /** The job was not submitted. It may fit when other jobs have ended. */
+    @Since(8)
+    record QueueFull(String detail) implements JobReply {}
 
     /** Nothing was done, because no coordinator is available at the moment. */
     record Unavailable(String detail) implements JobReply {}

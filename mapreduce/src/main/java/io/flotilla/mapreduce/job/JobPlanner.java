@@ -6,7 +6,7 @@ package io.flotilla.mapreduce.job;
  */
 public interface JobPlanner {
   /**
-   * Makes the plan.
+   * Makes the plan. An interrupt ends the work with a refusal.
    *
    * @param slots map tasks that the whole cluster can run at once. The plan has enough tasks for all of them, if possible
    * @throws JobRefusedException if no file matches, a file cannot be read, the output already exists, or the job's class or a parameter is

@@ -52,9 +52,10 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
    * @param chunkBytes approximate size of the part of a plan in one change
    * @param backupAfterMillis how long a task has run at least when it gets a backup attempt
    * @param maxMessageBytes what fits into one command of the log, and into one message between nodes
+   * @param heapBytes of this node, and at least 512 MiB. The limits of the queue and of all plans are parts of it
    */
   public record Scheduling(long suspectMillis, long workerTimeoutMillis, long adoptionMillis, int maxAttempts,
-      int maxLosses, int chunkBytes, long backupAfterMillis, int maxMessageBytes) {}
+      int maxLosses, int chunkBytes, long backupAfterMillis, int maxMessageBytes, long planningTimeoutMillis, long heapBytes) {}
 
   /** How many tasks a node runs at once, and how much memory each of them may use. */
   public record Capacity(int slots, long taskMemoryBytes) {}
@@ -121,7 +122,9 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         reader.integer("max-lost-outputs", 1, 1000),
         Math.min(CHUNK_BYTES, maxMessageBytes),
         reader.duration("backup.after", Duration.ZERO, Duration.ofDays(1)).toMillis(),
-        maxMessageBytes);
+        maxMessageBytes,
+        reader.duration("planning-timeout", Duration.ofSeconds(1), Duration.ofDays(1)).toMillis(),
+        Math.max(512 * MIB, Runtime.getRuntime().maxMemory()));
   }
 
   /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */

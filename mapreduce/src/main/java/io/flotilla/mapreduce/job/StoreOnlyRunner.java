@@ -22,6 +22,11 @@ public record StoreOnlyRunner(TaskRunner runner) implements TaskRunner {
   }
 
   @Override
+  public PlanningMarks plannings() {
+    return runner.plannings();
+  }
+
+  @Override
   public List<AttemptId> diedWithNode() {
     return runner.diedWithNode();
   }

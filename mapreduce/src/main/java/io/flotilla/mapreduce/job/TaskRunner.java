@@ -21,6 +21,11 @@ public interface TaskRunner extends AutoCloseable {
   /** The attempts that were running when an earlier process of this node ended without {@link #close}. Known until their jobs end. */
   List<AttemptId> diedWithNode();
 
+  /** The same for plannings. {@link #close} and {@link #jobEnded} remove their marks too. */
+  default PlanningMarks plannings() {
+    return PlanningMarks.NONE;
+  }
+
   /** Ends an attempt, even one in an endless loop. Its outcome is {@link TaskOutcome.Cancelled}, unless it has already ended. */
   void cancel(AttemptId id);
 

@@ -29,6 +29,7 @@ final class Draft {
   final SortedMap<Long, Integer> started;
   final SortedSet<Long> prepared;
   final SortedSet<Long> busy;
+  final SortedMap<Long, PlanState> plans;
   final List<SchedulerState.Waiting> waiting;
 
   private final SchedulerState before;
@@ -46,6 +47,7 @@ final class Draft {
     this.started = new TreeMap<>(before.started());
     this.prepared = new TreeSet<>(before.prepared());
     this.busy = new TreeSet<>(before.busy());
+    this.plans = new TreeMap<>(before.plans());
     this.waiting = new ArrayList<>(before.waiting());
     long pausedMillis = now.millis() - before.latestMillis();
     if (pausedMillis > settings.suspectMillis()) {
@@ -55,7 +57,7 @@ final class Draft {
 
   SchedulerStep done() {
     return new SchedulerStep(new SchedulerState(before.node(), before.beganMillis(), now.millis(), before.expected(), jobs, workers, attempts,
-        attemptCounts, started, prepared, busy, waiting), effects);
+        attemptCounts, started, prepared, busy, plans, waiting), effects);
   }
 
   JobRegistry jobs() {
@@ -110,6 +112,10 @@ final class Draft {
     return attempts.values().stream().filter(attempt -> !attempt.cancelled() && attempt.id().task().equals(task));
   }
 
+  PlanState plan(JobRecord job) {
+    return plans.getOrDefault(job.number(), PlanState.NONE);
+  }
+
   AttemptCounts attemptCounts(TaskId task) {
     return attemptCounts.getOrDefault(task, AttemptCounts.NONE);
   }
@@ -145,9 +151,11 @@ final class Draft {
     live(task).toList().forEach(this::cancel);
   }
 
-  /** Records the result of a job and cancels its attempts. */
+  /** Records the result of a job, and cancels its planning and its attempts. */
   void decide(String jobId, JobResult result) {
     change(new JobChange.Decided(jobId, result));
+    jobs.find(jobId).map(job -> plans.remove(job.number())).filter(PlanState::isInProgress)
+        .ifPresent(_ -> effect(new SchedulerEffect.StopPlanning(jobId)));
     attempts.values().stream().filter(attempt -> attempt.id().task().jobId().equals(jobId) && !attempt.cancelled()).toList()
         .forEach(this::cancel);
     attemptCounts.keySet().removeIf(task -> task.jobId().equals(jobId));
@@ -160,6 +168,7 @@ final class Draft {
     change(new JobChange.Ended(job.id(), now.wallMillis(), REMEMBERED_JOBS + refused));
     started.remove(job.number());
     prepared.remove(job.number());
+    plans.remove(job.number());
     workers.keySet().forEach(node -> effect(new SchedulerEffect.Forget(node, job.id())));
   }
 }

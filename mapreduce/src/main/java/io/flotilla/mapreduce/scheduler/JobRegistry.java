@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.scheduler;
 
+import io.flotilla.codec.Level;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.InputSplit;
@@ -26,6 +27,8 @@ import java.util.function.UnaryOperator;
 public record JobRegistry(long epoch, String coordinator, long lastNumber, SortedMap<Long, JobRecord> jobs) {
   public static final JobRegistry EMPTY = new JobRegistry(0, "", 0, new TreeMap<>());
   public static final RecordCodec<JobRegistry> CODEC = RecordCodec.of(JobRegistry.class);
+  /** From this level on, a job that ends early keeps the retries of its unfinished tasks. */
+  private static final int ALL_RETRIES_LEVEL = 8;
 
   public JobRegistry {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
@@ -40,6 +43,11 @@ public record JobRegistry(long epoch, String coordinator, long lastNumber, Sorte
   }
 
   public Outcome<JobRegistry, LogReply> apply(JobCommand command) {
+    return apply(command, Level.HIGHEST);
+  }
+
+  /** {@code level} is that of the group. It changes only what the summary of a job shows. */
+  public Outcome<JobRegistry, LogReply> apply(JobCommand command, int level) {
     return switch (command) {
       case JobCommand.Coordinate(var who) -> {
         JobRegistry next = who.equals(coordinator) ? this : new JobRegistry(epoch + 1, who, lastNumber, jobs);
@@ -49,7 +57,7 @@ public record JobRegistry(long epoch, String coordinator, long lastNumber, Sorte
       case JobCommand.Change(_, var changes) -> {
         JobRegistry next = this;
         for (JobChange change : changes) {
-          next = next.with(change);
+          next = next.with(change, level);
         }
         yield new Outcome<>(next, new LogReply.Accepted(epoch));
       }
@@ -58,6 +66,10 @@ public record JobRegistry(long epoch, String coordinator, long lastNumber, Sorte
 
   /** The registry after one change. */
   public JobRegistry with(JobChange change) {
+    return with(change, Level.HIGHEST);
+  }
+
+  private JobRegistry with(JobChange change, int level) {
     return switch (change) {
       case JobChange.Submitted submitted -> onSubmitted(submitted);
       case JobChange.SplitsAdded added -> staged(added.jobId(), stage -> onSplitsAdded(stage, added));
@@ -67,7 +79,7 @@ public record JobRegistry(long epoch, String coordinator, long lastNumber, Sorte
       case JobChange.AttemptFailed failed -> running(failed.attempt().task(), phase -> onAttemptFailed(phase, failed));
       case JobChange.RecordSkipped skipped -> running(skipped.task(), phase -> onRecordSkipped(phase, skipped));
       case JobChange.MapsLost lost -> onMapsLost(lost);
-      case JobChange.Decided(var jobId, var result) -> staged(jobId, stage -> onDecided(jobId, stage, result));
+      case JobChange.Decided(var jobId, var result) -> staged(jobId, stage -> onDecided(jobId, level >= ALL_RETRIES_LEVEL ? withAllRetries(stage) : stage, result));
       case JobChange.Ended ended -> onEnded(ended);
     };
   }
@@ -120,6 +132,11 @@ public record JobRegistry(long epoch, String coordinator, long lastNumber, Sorte
       });
     }
     return next;
+  }
+
+  private static Stage withAllRetries(Stage stage) {
+    return stage instanceof Stage.Running(var plan, var map, var reduce)
+        ? new Stage.Running(plan, map.withUnfinishedRetries(), reduce.withUnfinishedRetries()) : stage;
   }
 
   private static Stage onDecided(String jobId, Stage stage, JobResult result) {

@@ -66,6 +66,13 @@ public record PhaseRecord(int tasks, SortedMap<Integer, DoneTask> done, SortedMa
         .withFailure(task, failure(task).withLoss(lost.site().node(), unreachable));
   }
 
+  /** Adds the retries that the failures of unfinished tasks show. Each failed attempt of a task but the first was one. */
+  PhaseRecord withUnfinishedRetries() {
+    int more = failures.entrySet().stream().filter(task -> !isDone(task.getKey()))
+        .mapToInt(task -> Math.max(0, task.getValue().failedAttempts().size() - 1)).sum();
+    return new PhaseRecord(tasks, done, failures, retries + more, backups);
+  }
+
   PhaseRecord withFailure(int task, TaskFailure failure) {
     SortedMap<Integer, TaskFailure> more = new TreeMap<>(failures);
     more.put(task, failure);

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.scheduler;
 
 import static io.flotilla.raft.Checks.check;
 
+import io.flotilla.mapreduce.job.GlobLimits;
 import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import io.flotilla.mapreduce.job.JobPlan;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * depend on reliable messages, because each worker report contains the worker's full state.
  *
  * <p>This class moves jobs from stage to stage. {@link Reports} handles the reports of workers, and dead workers. {@link Failures} handles
- * failed attempts. {@link Assignment} fills free slots.
+ * failed attempts. {@link Plannings} decides when a job is planned. {@link Assignment} fills free slots.
  */
 public final class Scheduler {
   /** A larger split would not fit into the messages between nodes. */
@@ -36,6 +37,7 @@ public final class Scheduler {
     switch (input) {
       case SchedulerInput.Ticked _ -> { }
       case SchedulerInput.Reported(var report) -> Reports.onReport(draft, report);
+      case SchedulerInput.DiedPlanning(var node, var jobId, var deaths) -> Plannings.onDied(draft, node, jobId, deaths);
       case SchedulerInput.SubmitRequested submit -> onSubmit(draft, submit);
       case SchedulerInput.CancelRequested(var client, var jobId) -> onCancel(draft, client, jobId);
       case SchedulerInput.StatusRequested(var client, var jobId) -> answerWith(draft, client, jobId);
@@ -48,6 +50,7 @@ public final class Scheduler {
       case SchedulerInput.OutputAborted(var jobId) -> onOutputAborted(draft, jobId);
     }
     Reports.expire(draft);
+    Plannings.advance(draft);
     draft.jobs().jobs().values().forEach(job -> advance(draft, job));
     Assignment.assign(draft);
     answerWaiting(draft);
@@ -65,9 +68,10 @@ public final class Scheduler {
   private static void onSubmit(Draft draft, SchedulerInput.SubmitRequested submit) {
     if (draft.jobs().findRequest(submit.requestId()).isEmpty()) {
       JobChange submitted = new JobChange.Submitted(submit.spec(), submit.requestId(), draft.now.wallMillis());
-      Optional<String> excess = JobLimits.ofChange(draft, submitted);
-      if (excess.isPresent()) {
-        draft.effect(new SchedulerEffect.Reply(submit.client(), new JobReply.Invalid(excess.get())));
+      Optional<JobReply> refusal = JobLimits.ofChange(draft, submitted).or(() -> GlobLimits.excessOf(submit.spec()))
+          .<JobReply>map(JobReply.Invalid::new).or(() -> JobLimits.ofQueue(draft, submit.spec()).map(JobReply.QueueFull::new));
+      if (refusal.isPresent()) {
+        draft.effect(new SchedulerEffect.Reply(submit.client(), refusal.get()));
         return;
       }
       draft.change(submitted);
@@ -96,9 +100,10 @@ public final class Scheduler {
   }
 
   private static void onPlanned(Draft draft, String jobId, JobPlan plan) {
-    notBusy(draft, jobId);
-    if (draft.jobs().find(jobId).filter(job -> job.stage() instanceof Stage.Planning).isEmpty()) {
-      return; // cancelled meanwhile
+    Plannings.onEnded(draft, jobId);
+    Optional<JobRecord> unplanned = draft.jobs().find(jobId).filter(job -> job.stage() instanceof Stage.Planning);
+    if (unplanned.isEmpty() || !Plannings.admits(draft, unplanned.get(), plan)) {
+      return; // cancelled meanwhile, or it waits for room
     }
     Optional<InputSplit> tooLarge = plan.splits().stream()
         .filter(split -> bytes(jobId, split) > MAX_SPLIT_BYTES).findFirst();
@@ -144,6 +149,7 @@ public final class Scheduler {
   }
 
   private static void onRefused(Draft draft, String jobId, JobRefusedException.Reason reason, String why) {
+    Plannings.onEnded(draft, jobId);
     notBusy(draft, jobId);
     // A late report may have shown that an earlier coordinator created the output location.
     if (draft.jobs().find(jobId).filter(job -> draft.prepared.contains(job.number())).isEmpty()) {
@@ -172,7 +178,6 @@ public final class Scheduler {
 
   private static void advance(Draft draft, JobRecord job) {
     switch (job.stage()) {
-      case Stage.Planning _ -> maybePlan(draft, job);
       case Stage.Running(_, var map, var reduce) when reduce.tasks() == 0 -> advanceMapOnly(draft, job, map, reduce);
       case Stage.Running(_, var map, var reduce) when reduce.isDone() -> maybeCommit(draft, job, map, reduce);
       case Stage.Running(_, var map, _) -> {
@@ -180,7 +185,7 @@ public final class Scheduler {
         maybePrepare(draft, job, map);
       }
       case Stage.Ending ending -> maybeEnd(draft, job, ending);
-      case Stage.Ended _ -> { }
+      case Stage.Planning _, Stage.Ended _ -> { }
     }
   }
 
@@ -203,14 +208,6 @@ public final class Scheduler {
     } else {
       draft.busy.add(job.number());
       draft.effect(new SchedulerEffect.CommitOutput(job.id(), job.spec()));
-    }
-  }
-
-  /** Waits until the number of slots is known. */
-  private static void maybePlan(Draft draft, JobRecord job) {
-    if (!draft.isAdopting() && draft.busy.add(job.number())) {
-      int slots = draft.workers.values().stream().mapToInt(WorkerState::slots).sum();
-      draft.effect(new SchedulerEffect.Plan(job.id(), job.spec(), Math.max(1, slots)));
     }
   }
 

@@ -28,6 +28,9 @@ public sealed interface SchedulerEffect {
   /** Divides the job into tasks. Answered by {@link SchedulerInput.Planned} or {@link SchedulerInput.Refused}. */
   record Plan(String jobId, JobSpec spec, int slots) implements Slow {}
 
+  /** Interrupts the job's {@link Plan}, whose answer may then be missing. */
+  record StopPlanning(String jobId) implements SchedulerEffect {}
+
   /** Creates the output location. Answered by {@link SchedulerInput.OutputPrepared} or {@link SchedulerInput.Refused}. */
   record PrepareOutput(String jobId, JobSpec spec) implements Slow {}
 

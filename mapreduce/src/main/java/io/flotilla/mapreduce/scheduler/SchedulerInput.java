@@ -13,6 +13,9 @@ public sealed interface SchedulerInput {
   /** A worker's heartbeat. */
   record Reported(WorkerReport report) implements SchedulerInput {}
 
+  /** The node has died this often while it was planning the job. */
+  record DiedPlanning(String node, String jobId, int deaths) implements SchedulerInput {}
+
   record SubmitRequested(long client, JobSpec spec, String requestId) implements SchedulerInput {}
 
   record CancelRequested(long client, String jobId) implements SchedulerInput {}

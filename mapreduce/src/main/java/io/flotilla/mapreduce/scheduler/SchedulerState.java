@@ -27,13 +27,14 @@ import java.util.TreeSet;
  * @param attemptCounts of unfinished tasks
  * @param started number of attempts that this coordinator started, by job
  * @param prepared running jobs whose output location exists
- * @param busy jobs with a slow operation in progress, such as planning or the commit of the output
+ * @param busy jobs with a slow operation in progress, such as the commit of the output
+ * @param plans by job
  * @param waiting clients that have not been answered yet
  */
 public record SchedulerState(String node, long beganMillis, long latestMillis, SortedSet<String> expected, JobRegistry jobs,
     SortedMap<String, WorkerState> workers, Map<AttemptId, AttemptState> attempts,
     Map<TaskId, AttemptCounts> attemptCounts, SortedMap<Long, Integer> started, SortedSet<Long> prepared, SortedSet<Long> busy,
-    List<Waiting> waiting) {
+    SortedMap<Long, PlanState> plans, List<Waiting> waiting) {
   /** A client that gets its answer when its job has reached a certain stage, or after a time limit. */
   sealed interface Waiting {
     long client();
@@ -57,6 +58,7 @@ public record SchedulerState(String node, long beganMillis, long latestMillis, S
     started = Collections.unmodifiableSortedMap(new TreeMap<>(started));
     prepared = Collections.unmodifiableSortedSet(new TreeSet<>(prepared));
     busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
+    plans = Collections.unmodifiableSortedMap(new TreeMap<>(plans));
     waiting = List.copyOf(waiting);
     for (AttemptState attempt : attempts.values()) {
       check(workers.containsKey(attempt.node()), "attempt %s runs on a known worker: %s", attempt.id(), attempt.node());
@@ -77,6 +79,6 @@ public record SchedulerState(String node, long beganMillis, long latestMillis, S
    */
   public static SchedulerState begin(String node, Now now, Collection<String> expected, JobRegistry jobs) {
     return new SchedulerState(node, now.millis(), now.millis(), new TreeSet<>(expected), jobs, new TreeMap<>(), Map.of(), Map.of(),
-        new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), List.of());
+        new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>(), List.of());
   }
 }

@@ -120,6 +120,20 @@ class MapReduceActorsTest {
   }
 
   @Test
+  void aChangeOfLeaderAndACancelEachInterruptAPlanning() {
+    var _ = nodes.get("n1").client().submit(new JobSpec("test", List.of("/hangs"), "/out", 1, new TreeMap<>(), Optional.empty()), "r1");
+    await(() -> assertThat(jobs.planner.done).containsExactly("hang"));
+    meta.lead("n2");
+    await(() -> assertThat(jobs.planner.done).containsExactlyInAnyOrder("hang", "interrupted", "hang"));
+    assertThat(jobs.status("n2", "job-1").state()).isEqualTo(State.PLANNING);
+
+    var _ = nodes.get("n2").client().cancel("job-1");
+
+    await(() -> assertThat(jobs.planner.done).containsExactlyInAnyOrder("hang", "interrupted", "hang", "interrupted"));
+    awaitState("n2", "job-1", State.CANCELLED);
+  }
+
+  @Test
   void theStatusShowsTheProgressOfARunningJob() throws InterruptedException {
     String job = jobs.submit("n1", spec(1, 1), "r1").id();
     String worker = awaitWorker();

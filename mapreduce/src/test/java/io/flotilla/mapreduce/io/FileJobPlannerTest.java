@@ -28,9 +28,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
+import java.util.concurrent.Semaphore;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class FileJobPlannerTest {
   private Path folder;
   private final MemoryStore memory = new MemoryStore();
   private final RecordStore store = new RecordStore(memory);
+  private final InputTally tally = new InputTally(new Semaphore(1));
   private FileJobPlanner planner;
 
   @BeforeEach
@@ -77,7 +79,7 @@ class FileJobPlannerTest {
       "in/\\[odd].txt    | [odd].txt",
       "**/e.txt          | e.txt"})
   void aGlobMatchesFiles(String glob, String names) throws Exception {
-    List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob), new Leftovers());
+    List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob), new Leftovers(), tally);
     assertThat(files.stream().map(file -> Path.of(file.path()).getFileName().toString())).containsExactly(names.split(" "));
   }
 
@@ -97,8 +99,8 @@ class FileJobPlannerTest {
     for (int run = 0; run < 20_000; run++) {
       String glob = "/" + random.ints(random.nextInt(9), 0, alphabet.length()).mapToObj(i -> alphabet.substring(i, i + 1)).collect(Collectors.joining());
       try {
-        Pattern pattern = GlobPattern.of(glob);
-        assertThat(List.of("/.a", "/a/.a", "/.a/a")).as(glob).noneMatch(pattern.asMatchPredicate());
+        GlobPattern pattern = GlobPattern.of(glob);
+        assertThat(List.of("/.a", "/a/.a", "/.a/a")).as(glob).noneMatch(pattern::matches);
         valid++;
       } catch (PatternSyntaxException refused) {
         assertThat(refused.getDescription()).isNotEmpty();
@@ -108,17 +110,57 @@ class FileJobPlannerTest {
   }
 
   @Test
-  void aFolderThatALinkAlsoLeadsToIsReadOnce() throws Exception {
-    List<Globs.InputFile> before = Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers());
-    Files.createSymbolicLink(folder.resolve("in/a-link"), Path.of(Globs.find(List.of(folder + "/in/*/d.txt"), new Leftovers()).getFirst().path()).getParent());
+  void aGlobThatNeedsBacktrackingOrDeepRecursionIsMatched() throws Exception {
+    Files.writeString(folder.resolve("a".repeat(60)), "text");
+    assertThat(planner.plan(spec("wordcount", folder + "/" + "{1,}".repeat(4_000) + "a*", folder + "/out", 1), 1).splits()).hasSize(1);
+    assertThatThrownBy(() -> planner.plan(spec("wordcount", folder + "/" + "*a".repeat(13) + "*b", folder + "/out", 1), 1))
+        .hasMessageContaining("no file matches");
+  }
 
-    assertThat(Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers())).extracting(file -> Path.of(file.path()).getFileName())
+  @Test
+  void aFileIsNotCutIntoMoreSplitsThanAJobMayHave() throws IOException {
+    Files.writeString(folder.resolve("large"), "line\n".repeat(5_000));
+    MapReduceSettings settings = TestSettings.with("split-size.min = 1", "split-size.max = 1");
+    planner = new FileJobPlanner(settings, new LocalJobProbe(settings, Optional.of(store), Jobs::builtIn), Optional.of(store), memory);
+
+    assertThatThrownBy(() -> planner.plan(spec("wordcount", folder + "/large", folder + "/out", 1), 1))
+        .hasMessageContaining("25000 bytes would need more than 20000 map tasks");
+  }
+
+  @Test
+  void longNamesReachTheirLimitBeforeTheNumberOfFilesDoes() {
+    Semaphore largePlanning = new Semaphore(1);
+    try (InputTally large = new InputTally(largePlanning)) {
+      String name = "€".repeat((int) (PlanLimits.MAX_NAME_BYTES / 30));
+      IntStream.range(0, 18).forEach(file -> large.add(name + file / 2));
+      assertThat(largePlanning.availablePermits()).isZero();
+      assertThatThrownBy(() -> large.add(name + "x".repeat(30))).hasMessageContaining(PlanLimits.MAX_NAME_BYTES + " bytes in the names");
+    }
+    assertThat(largePlanning.availablePermits()).isOne();
+  }
+
+  @Test
+  void anInterruptEndsTheSearchForFiles() {
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> planner.plan(spec("wordcount", folder + "/in/**", folder + "/out", 1), 1)).hasMessageContaining("cancelled");
+    } finally {
+      Thread.interrupted();
+    }
+  }
+
+  @Test
+  void aFolderThatALinkAlsoLeadsToIsReadOnce() throws Exception {
+    List<Globs.InputFile> before = Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers(), tally);
+    Files.createSymbolicLink(folder.resolve("in/a-link"), Path.of(Globs.find(List.of(folder + "/in/*/d.txt"), new Leftovers(), tally).getFirst().path()).getParent());
+
+    assertThat(Globs.find(List.of(folder + "/in/**/*.txt"), new Leftovers(), tally)).extracting(file -> Path.of(file.path()).getFileName())
         .containsExactlyInAnyOrderElementsOf(before.stream().map(file -> Path.of(file.path()).getFileName()).toList());
   }
 
   @Test
   void aFileThatSeveralGlobsMatchIsReadOnce() throws Exception {
-    assertThat(Globs.find(List.of(folder + "/in/a*", folder + "/in/*.txt", folder + "/in/a.txt"), new Leftovers())).hasSize(3);
+    assertThat(Globs.find(List.of(folder + "/in/a*", folder + "/in/*.txt", folder + "/in/a.txt"), new Leftovers(), tally)).hasSize(3);
   }
 
   @ParameterizedTest(name = "{0} of {1} to {2}, {3} reducers, {4}: {6}")

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -41,7 +42,8 @@ class InputFilesTest {
   private long malformed;
 
   @ParameterizedTest
-  @ValueSource(strings = {"plain.txt", "bom.txt", "crlf.txt", "lone-cr.txt", "utf-16.txt", "two-members.txt.gz", "text.bz2", "text.xz", "text.zst"})
+  @ValueSource(strings = {"plain.txt", "bom.txt", "crlf.txt", "lone-cr.txt", "utf-16.txt", "two-members.txt.gz", "text.bz2", "text.xz", "text.zst",
+      "long-window.zst", "dictionary-128m.xz"})
   void theLinesAreTheSameInEveryForm(String name) throws Exception {
     assertThat(linesOf(INPUTS.resolve(name))).containsExactly("pear tree", "apple pie", "pear jam");
     assertThat(malformed).isZero();
@@ -54,6 +56,46 @@ class InputFilesTest {
     Files.write(twice, Files.readAllBytes(twice), StandardOpenOption.APPEND);
 
     assertThat(linesOf(twice)).hasSize(6);
+  }
+
+  /** Tapes and block devices pad a file. */
+  @ParameterizedTest
+  @ValueSource(strings = {"two-members.txt.gz", "text.bz2", "text.xz"})
+  void zerosAfterTheLastMemberAreSkippedButOtherBytesAreNot(String name) throws Exception {
+    Path padded = Files.copy(INPUTS.resolve(name), folder.resolve(name));
+    Files.write(padded, new byte[100_000], StandardOpenOption.APPEND);
+    assertThat(linesOf(padded)).containsExactly("pear tree", "apple pie", "pear jam");
+
+    Files.writeString(padded, "another line\n", StandardOpenOption.APPEND);
+    assertThatThrownBy(() -> linesOf(padded)).hasMessageContaining("damaged");
+  }
+
+  @Test
+  void theSkippableFramesOfZstdAreSkipped() throws Exception {
+    String skippable = "502a4d180200000000ff";
+    String frame = HexFormat.of().formatHex(Files.readAllBytes(INPUTS.resolve("text.zst")));
+    Path file = Files.write(folder.resolve("frames"), HexFormat.of().parseHex(skippable + frame + skippable + frame + skippable));
+
+    assertThat(linesOf(file)).hasSize(6);
+  }
+
+  @Test
+  void aDictionaryThatIsTooLargeIsRefusedWithTheSetting() {
+    assertThatThrownBy(() -> linesOf(INPUTS.resolve("dictionary-256m.xz"))).isInstanceOf(UnreadableInputException.class)
+        .hasMessageContainingAll("dictionary-256m.xz", "257 MiB", "192 MiB", "flotilla.mapreduce.child.heap").hasMessageNotContaining("damaged");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Obj\001name\001size", "LZIP\001name\001size", "PAR1\025name", "SEQ\004name\004size", "ORC\001name", "BZh9 a"})
+  void textMayBeginWithTheMagicWordOfAnotherFormat(String line) throws Exception {
+    assertThat(linesOf(Files.writeString(folder.resolve("text"), line))).containsExactly(line);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4f626a0104166176726f2e736368656d61, Avro", "4c5a4950010c00381a, lzip", "504152311504152015, Parquet"})
+  void theMagicWordCountsWithWhatFollowsIt(String digits, String kind) throws IOException {
+    Path file = Files.write(folder.resolve("binary"), HexFormat.of().parseHex(digits));
+    assertThatThrownBy(() -> linesOf(file)).hasMessageContaining(kind);
   }
 
   @ParameterizedTest

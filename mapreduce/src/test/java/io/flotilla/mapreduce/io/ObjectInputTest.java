@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -94,7 +95,7 @@ class ObjectInputTest {
       "in/deep/a\\[*    | in/deep/a[1].txt"})
   void globsWorkAsInTheShell(String glob, String keys) throws Exception {
     ObjectPlace place = new ObjectPlace("b", glob);
-    assertThat(new ObjectGlobs(cluster.objects(), new Leftovers()).find(List.of(place, place)))
+    assertThat(new ObjectGlobs(cluster.objects(), new Leftovers(), new InputTally(new Semaphore(1))).find(List.of(place, place)))
         .map(layout -> layout.object().place().key()).containsExactly(keys.split(" "));
   }
 
@@ -125,7 +126,7 @@ class ObjectInputTest {
     };
     Stream<InputStream> members = Collections.nCopies(50, resource(name)).stream().map(ByteArrayInputStream::new);
     InputStream stored = new SequenceInputStream(Collections.enumeration(Stream.concat(members, Stream.of(failing)).toList()));
-    assertThatThrownBy(() -> TextStream.of(name, stored, folder).bytes().readAllBytes()).isSameAs(failure);
+    assertThatThrownBy(() -> TextStream.of(name, stored, new Decompressors(folder, 72 * 1024)).bytes().readAllBytes()).isSameAs(failure);
   }
 
   @Test

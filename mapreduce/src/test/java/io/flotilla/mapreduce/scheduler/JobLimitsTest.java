@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is too large for the log or for a message fails only its own job. */
 class JobLimitsTest {
@@ -75,6 +78,47 @@ class JobLimitsTest {
   void aSubmissionMustFitIntoTheLog() {
     submitWith(FRAME_BYTES, 1);
     assertThat(office.replies().stream().map(reply -> reply.getClass().getSimpleName())).containsExactly("Invalid");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"/in/ | {0..9999} | 3000 | 1 | 16384 characters", "/in/ | {1,} | 100 | 100 | 16384 characters",
+      "s3://in/ | {0..9999} | 1 | 11 | 100000 numbers"})
+  void globsThatAreTooLargeTogetherAreRefusedBeforeTheyAreStored(String folder, String piece, int pieces, int globs, String limit) {
+    List<String> input = Collections.nCopies(globs, folder + piece.repeat(pieces));
+    office.input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", input, "/out", 2, new TreeMap<>(), Optional.empty()), "a"));
+
+    assertThat(office.replies()).singleElement()
+        .isInstanceOfSatisfying(JobClient.JobReply.Invalid.class, invalid -> assertThat(invalid.detail()).contains(limit));
+    assertThat(office.state.jobs().jobs()).isEmpty();
+  }
+
+  @Test
+  void theNamesOfFilesAndKeysDoNotCountAsGlobs() {
+    List<String> input = List.of("/in/a".repeat(10_000) + "*", "/in/\\[a]".repeat(10_000), "kv:" + "*".repeat(20_000));
+    office.input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", input, "/out", 2, new TreeMap<>(), Optional.empty()), "a"));
+
+    assertThat(office.state.jobs().jobs()).hasSize(1);
+  }
+
+  @Test
+  void aJobThatHasFailedCountsTheRetriesOfItsUnfinishedTasks() {
+    office.submit("a");
+    while (office.status("job-1").failure().isEmpty()) {
+      office.fail(office.latest("job-1/m-00000"));
+    }
+    assertThat(office.status("job-1").map().retries()).isEqualTo(Office.SETTINGS.maxAttempts() - 1);
+  }
+
+  @Test
+  void belowLevel8TheStoredSummaryIsThatOfOlderReplicas() {
+    office.submit("a");
+    office.fail(office.latest("job-1/m-00000"));
+    office.fail(office.latest("job-1/m-00000"));
+    JobRegistry before = office.state.jobs();
+    JobCommand cancel = new JobCommand.Change(before.epoch(), List.of(new JobChange.Decided("job-1", JobResult.CANCELLED)));
+
+    assertThat(Stream.of(7, 8).map(level -> (Stage.Ending) before.apply(cancel, level).next().find("job-1").orElseThrow().stage()))
+        .extracting(ending -> ending.map().retries()).containsExactly(0, 1);
   }
 
   @Test

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 
 /** One scheduler with simulated workers. Time advances only through {@link #pass}. */
 final class Office {
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 4, 400, 5_000, 2_000_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 3, 4, 400, 5_000, 2_000_000, 900_000, 512 << 20);
 
   private SortedMap<String, String> params = new TreeMap<>();
 
@@ -96,7 +96,7 @@ final class Office {
       }
       case SchedulerEffect.Append _, SchedulerEffect.Cancel _, SchedulerEffect.Acknowledge _,
           SchedulerEffect.Forget _, SchedulerEffect.Plan _, SchedulerEffect.PrepareOutput _, SchedulerEffect.CommitOutput _,
-          SchedulerEffect.AbortOutput _, SchedulerEffect.Reply _ -> { }
+          SchedulerEffect.StopPlanning _, SchedulerEffect.AbortOutput _, SchedulerEffect.Reply _ -> { }
     }
   }
 

@@ -59,7 +59,7 @@ final class World {
     static final Faults NONE = new Faults(0, 0, 0, 0, false, false, false, false);
   }
 
-  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 50, 200, 5_000, 2_000_000);
+  static final Scheduling SETTINGS = new Scheduling(1_500, 5_000, 3_000, 8, 50, 200, 5_000, 2_000_000, 900_000, 512 << 20);
   static final SortedMap<String, String> SKIPPING = new TreeMap<>(Map.of(JobOptions.MARK + "bad-record-attempts", "2"));
 
   private static final long HEARTBEAT_MILLIS = 500;
@@ -287,6 +287,7 @@ final class World {
         case SchedulerEffect.Acknowledge(var to, var attempt) -> send(() -> workers.get(to).acknowledged(attempt));
         case SchedulerEffect.Forget(var to, var jobId) -> send(() -> workers.get(to).forget(jobId));
         case SchedulerEffect.Plan(var jobId, _, _) -> after(random.nextLong(50), () -> input(new SchedulerInput.Planned(jobId, plan())));
+        case SchedulerEffect.StopPlanning _ -> { } // The answer may still come.
         case SchedulerEffect.PrepareOutput(var jobId, _) -> after(random.nextLong(50), () -> input(new SchedulerInput.OutputPrepared(jobId)));
         case SchedulerEffect.CommitOutput(var jobId, _) -> after(random.nextLong(50), () -> {
           if (!dead) {

@@ -9,6 +9,7 @@ import io.flotilla.mapreduce.job.JobRefusedException.Reason;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Plans jobs with as many map tasks as their parameter {@code maps} requests. */
@@ -19,6 +20,14 @@ final class FakePlanner implements JobPlanner {
   public JobPlan plan(JobSpec spec, int slots) throws JobRefusedException {
     if (spec.input().contains("/none")) {
       throw new JobRefusedException(Reason.INVALID, "no file matches /none");
+    }
+    if (spec.input().contains("/hangs")) {
+      done.add("hang");
+      while (!Thread.currentThread().isInterrupted()) {
+        LockSupport.park();
+      }
+      done.add("interrupted");
+      throw JobRefusedException.invalid("cancelled");
     }
     int maps = Integer.parseInt(spec.params().get("maps"));
     return new JobPlan(IntStream.range(0, maps).mapToObj(m -> new InputSplit(List.of(new FileRange("/in/" + m, 0, 10))))

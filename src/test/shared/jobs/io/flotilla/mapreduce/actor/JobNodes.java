@@ -6,11 +6,13 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.duty.Duties;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.codec.Level;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.JobStatus;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.PlanningMarks;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -63,8 +65,8 @@ public final class JobNodes {
 
   private void spawnCoordinator(String name, ActorRef<RaftPeer.Command> replica) {
     MapReduceCoordinator.Setup setup = new MapReduceCoordinator.Setup(name, () -> new TreeSet<>(nodes.keySet()),
-        (node, message) -> nodes.get(node).worker().tell(message), () -> replica, planner, settings, clock,
-        MapReduceEvents.NONE);
+        (node, message) -> nodes.get(node).worker().tell(message), () -> replica, planner, PlanningMarks.NONE, () -> Level.HIGHEST,
+        () -> false, settings, clock, MapReduceEvents.NONE);
     coordinators.put(name, testKit.spawn(MapReduceCoordinator.create(setup, dutiesOf(replica))));
   }
 
