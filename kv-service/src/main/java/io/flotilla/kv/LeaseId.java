@@ -1,7 +1,6 @@
 package io.flotilla.kv;
 
 import io.flotilla.codec.RecordCodec;
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -13,7 +12,6 @@ import java.util.Optional;
 public record LeaseId(Key unit, long number, String owner) implements Comparable<LeaseId> {
   private static final RecordCodec<LeaseId> CODEC = RecordCodec.of(LeaseId.class);
   private static final String PURPOSE = "lease";
-  private static final Comparator<LeaseId> ORDER = Comparator.comparing(LeaseId::unit).thenComparingLong(LeaseId::number).thenComparing(LeaseId::owner);
 
   /** Empty if the text is not the id of a lease. */
   public static Optional<LeaseId> parse(String text) {
@@ -35,7 +33,11 @@ public record LeaseId(Key unit, long number, String owner) implements Comparable
 
   @Override
   public int compareTo(LeaseId other) {
-    return ORDER.compare(this, other);
+    int order = unit.compareTo(other.unit);
+    if (order != 0) {
+      return order;
+    }
+    return number != other.number ? Long.compare(number, other.number) : owner.compareTo(other.owner);
   }
 
   @Override

@@ -44,7 +44,8 @@ import org.slf4j.Logger;
 
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core decides about votes, logs and commits.
- * {@link ClientCommands} decides which commands to refuse, and {@link SnapshotCycle} when to take a snapshot.
+ * {@link ClientCommands} decides which commands to refuse, {@link SnapshotCycle} when to take a snapshot, and {@link AlarmSchedule}
+ * when to propose an alarm.
  * {@link ReplicaMonitor} collects what the core must know about pulses, pauses and stalls. {@link CatchUp} sends and installs snapshots.
  */
 public final class RaftPeer {
@@ -111,6 +112,7 @@ public final class RaftPeer {
   private final PeerSender sender;
   private final WatchedPart watchedMachine;
   private final ReplicaMonitor monitor;
+  private final AlarmSchedule alarms = new AlarmSchedule();
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
   private long nextChangeId;
   private boolean isContradicted;
@@ -119,10 +121,6 @@ public final class RaftPeer {
   private long handedOverIndex;
 
   private long stateSizeBytes;
-  private Optional<StateMachine.Alarm> alarm = Optional.empty();
-
-  /** Where the oldest alarm that may still wait for the state machine was to enter the log. */
-  private long alarmIndex;
 
   private RaftPeer(ActorContext<Command> context, TimerScheduler<Command> timers, ReplicaSpec replica) {
     this.context = context;
@@ -178,7 +176,7 @@ public final class RaftPeer {
 
   private Behavior<Command> running(RaftState state) {
     return Behaviors.receive((_, command) -> switch (command) {
-      case Requests requests                         -> onRequests(informed(state), requests);
+      case Requests requests                         -> running(onRequests(informed(state), requests));
       case PeerMessage received                      -> onMessage(state, received);
       case ChangeMembership change                   -> onChangeMembership(state, change);
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
@@ -362,11 +360,11 @@ public final class RaftPeer {
 
   // Clients
 
-  private Behavior<Command> onRequests(RaftState state, Requests requests) {
+  private RaftState onRequests(RaftState state, Requests requests) {
     boolean hasSteppedAside = state.isStalled() && !(state.role() instanceof Role.Leader);
     if (replica.self().isWitness() || hasSteppedAside) { // Even stale reads must go to another replica.
       refuse(requests, replica, state.role().label(), context.getLog());
-      return running(state);
+      return state;
     }
     ActorRef<Replies> replyTo = requests.replyTo();
     ReplyBatches atOnce = new ReplyBatches();
@@ -390,7 +388,7 @@ public final class RaftPeer {
       }
     }
     atOnce.send();
-    return running(onReads(proposed.isEmpty() ? state : step(state, new Input.Propose(proposed)), arrived));
+    return onReads(proposed.isEmpty() ? state : step(state, new Input.Propose(proposed)), arrived);
   }
 
   private RaftState onReads(RaftState state, ArrivedReads arrived) {
@@ -461,32 +459,27 @@ public final class RaftPeer {
     return advance(state, new Input.PersistedUpTo(writeNumber));
   }
 
-  /**
-   * Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat, but not while the state
-   * machine has yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
-   */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
     // A group that has become idle must return the log that it has kept for its followers.
     RaftState trimmed = budget.keepsForFollowers() ? withApplied(state, state.lastApplied()) : state;
     RaftState next = step(trimmed, new Input.TimerFired(timer));
     catchUp.onTimerFired(next);
-    boolean isApplyingAlarm = next.lastApplied() < alarmIndex && alarmIndex <= next.commitIndex();
-    return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis() && !isApplyingAlarm)
-        .map(due -> proposeAlarm(next, due))
-        .orElseGet(() -> running(next));
+    return running(timer == Timer.HEARTBEAT ? maybePropose(next, alarms.dueAtHeartbeat(next)) : next);
   }
 
-  private Behavior<Command> proposeAlarm(RaftState state, StateMachine.Alarm due) {
-    if (alarmIndex <= state.lastApplied()) {
-      alarmIndex = state.log().lastIndex() + 1;
+  private RaftState maybePropose(RaftState state, Optional<StateMachine.Alarm> due) {
+    if (due.isEmpty()) {
+      return state;
     }
-    return onRequests(state,
-        new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef()));
+    Request propose = new Request.Propose(0, due.get().command(), true);
+    RaftState next = onRequests(state, new Requests(List.of(propose), context.getSystem().ignoreRef()));
+    alarms.onProposed(state, next);
+    return next;
   }
 
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {
-    alarm = progressed.alarm();
-    monitor.useAlarm(alarm);
+    Optional<StateMachine.Alarm> overdue = alarms.onProgressed(state, progressed);
+    monitor.useAlarm(progressed.alarm());
     commands.onProgressed(progressed);
     stateSizeBytes = progressed.stateSizeBytes();
     budget.use(stateSizeBytes, commands.inFlightBytes());
@@ -497,7 +490,7 @@ public final class RaftPeer {
     pushBack.onApplied(progressed.lastApplied());
     snapshotCycle.useSlowReplay(progressed.isReplaySlow());
     snapshotCycle.maybeBegin(next, stateSizeBytes);
-    return running(next);
+    return running(maybePropose(next, overdue));
   }
 
   private RaftState withApplied(RaftState state, long lastApplied) {

@@ -52,7 +52,11 @@ public interface StateMachine {
   /** The approximate size of the state in memory, in bytes. It limits how much the group accepts. */
   long sizeBytes();
 
-  /** A command that the leader proposes once the group's time has passed {@code timeMillis}. It may be applied more than once. */
+  /**
+   * A command that the leader proposes once the group's time has passed {@code timeMillis}. It may be applied more than once. If it changes
+   * the state's size or the alarm's time, and leaves an overdue alarm, that one follows at once. A time of 0 or less marks work without
+   * a deadline, which gets one step per heartbeat.
+   */
   record Alarm(long timeMillis, byte[] command) {}
 
   /** The next alarm, if something in the state expires. This call must be quick. While there is one, the group's time runs. */

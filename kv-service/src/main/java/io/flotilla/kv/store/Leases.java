@@ -29,14 +29,18 @@ final class Leases {
   private final Revisions revisions;
   private final NavigableMap<LeaseId, StoredLease> byId = new TreeMap<>();
   /** Only the leases that this group serves. The others cannot be renewed here, so they must not expire. */
-  private final NavigableSet<StoredLease> byDeadline =
-      new TreeSet<>(Comparator.comparingLong(StoredLease::deadlineMillis).thenComparing(StoredLease::id));
+  private final NavigableSet<StoredLease> byDeadline = new TreeSet<>(Leases::compareDeadlines);
   private final NavigableMap<byte[], NavigableSet<Place>> byLock = new TreeMap<>(Arrays::compareUnsigned);
   private long sizeBytes;
 
   Leases(Ranges ranges, Revisions revisions) {
     this.ranges = ranges;
     this.revisions = revisions;
+  }
+
+  private static int compareDeadlines(StoredLease one, StoredLease other) {
+    int order = Long.compare(one.deadlineMillis(), other.deadlineMillis());
+    return order != 0 ? order : one.id().compareTo(other.id());
   }
 
   /** The id of the lease that an operation of a write creates. Each write has its own stamp, so ids do not repeat, even after a move. */
@@ -84,7 +88,12 @@ final class Leases {
   }
 
   Optional<StoredLease> nextToExpire(Predicate<StoredLease> mayEnd) {
-    return byDeadline.isEmpty() ? Optional.empty() : byDeadline.stream().filter(mayEnd).findFirst();
+    for (StoredLease lease : byDeadline) {
+      if (mayEnd.test(lease)) {
+        return Optional.of(lease);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Updates which leases can expire, after the group has begun or stopped serving the span. Also delays their deadlines by {@code millis}. */

@@ -123,10 +123,12 @@ final class Records {
     unpublishedBytes += next.value().length - (isFirstChange ? 0 : current.value().length);
   }
 
-  /** Deletes the keys of a lease that ends, and publishes that. */
+  /** Deletes the keys of a lease that ends, and publishes that. No write may be unpublished. */
   void deleteKeysOf(LeaseId lease, Change.Reason reason) {
-    List.copyOf(store.keysOf(lease)).forEach(key -> delete(key, of(key)));
-    publish(reason);
+    for (Key key : List.copyOf(store.keysOf(lease))) {
+      store.remove(key.utf8());
+      revisions.add(new Change.Delete(key, reason));
+    }
   }
 
   /** The size of the values that the unpublished writes have left. */

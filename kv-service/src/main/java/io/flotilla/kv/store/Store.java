@@ -196,10 +196,13 @@ final class Store {
   /** Ends leases whose deadline has passed. Each gets its own revision. Otherwise two holders of a semaphore could get the same token. */
   KvReply expireLeases() {
     int work = 0;
-    while (work < MAX_EXPIRED && nextToExpire().filter(lease -> lease.deadlineMillis() < revisions.timeMillis()).isPresent()) {
-      StoredLease lease = nextToExpire().orElseThrow();
-      work += 1 + records.store().keysOf(lease.id()).size();
-      end(lease, Change.Reason.EXPIRED);
+    while (work < MAX_EXPIRED) {
+      Optional<StoredLease> due = nextToExpire().filter(lease -> lease.deadlineMillis() < revisions.timeMillis());
+      if (due.isEmpty()) {
+        break;
+      }
+      work += 1 + records.store().keysOf(due.get().id()).size();
+      end(due.get(), Change.Reason.EXPIRED);
       revisions.commit();
       expiredLeases++;
     }
@@ -214,7 +217,11 @@ final class Store {
     if (isClosed() || keyLocks.isHeld()) {
       return Optional.empty();
     }
-    return leases.nextToExpire(lease -> !keyLocks.isLocked(Footprint.writing(Spans.ofLease(lease.id().number()))));
+    return leases.nextToExpire(lease -> !isLocked(lease));
+  }
+
+  private boolean isLocked(StoredLease lease) {
+    return keyLocks.transactions() > 0 && keyLocks.isLocked(Footprint.writing(Spans.ofLease(lease.id().number())));
   }
 
   private KvReply end(StoredLease lease, Change.Reason reason) {

@@ -51,7 +51,10 @@ public final class CoordinationScenarios {
         of("CO8", "QueueIsServedInOrder", true, "flotilla.kv.history-size = 0", CoordinationScenarios::queue),
         of("CO9", "LostHistoryIsReported", true, "", CoordinationScenarios::lostHistory),
         of("CO10", "LargeEventsStayWhole", false, "", CoordinationScenarios::largeEvents),
-        of("CO11", "LeasesKeepTheirTimeInAMove", false, "", CoordinationScenarios::grantsDuringMove));
+        of("CO11", "LeasesKeepTheirTimeInAMove", false, "", CoordinationScenarios::grantsDuringMove),
+        new Scenario("CO12", "OverdueStepsFollowAtOnce", AlarmScenarios::overdueSteps),
+        new Scenario("CO13", "AlarmWithoutEffectIsPaced", AlarmScenarios::stepsWithoutEffect),
+        new Scenario("CO14", "AlarmWithoutDeadlineIsPaced", AlarmScenarios::stepsWithoutDeadline));
   }
 
   /** Random faults, moves, splits and merges while clients use leases, locks and watches. */
