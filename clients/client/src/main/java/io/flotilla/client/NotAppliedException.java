@@ -35,7 +35,9 @@ public sealed class NotAppliedException extends FlotillaException permits Condit
     /** The table does not exist, or is being dropped. */
     NO_TABLE,
     /** The write would add data under a full quota. The message names its prefix, limit and use. */
-    QUOTA_EXCEEDED
+    QUOTA_EXCEEDED,
+    /** Other writers have changed what a transaction read, in each of its runs until the time limit. A later call may succeed. */
+    CONTENDED
   }
 
   private final Reason reason;

@@ -40,7 +40,7 @@ final class Transactions {
   static <T> T run(Transport transport, Function<Transaction, T> function, BooleanSupplier isWanted) {
     long deadlineNanos = System.nanoTime() + transport.timeout().toNanos();
     List<String> expectedKeys = List.of();
-    for (int conflicts = 0; System.nanoTime() - deadlineNanos < 0; conflicts++) {
+    for (int conflicts = 0; conflicts == 0 || System.nanoTime() - deadlineNanos < 0; conflicts++) {
       Transaction transaction = new Transaction(transport, snapshotOf(transport, expectedKeys));
       T result = null;
       Optional<RuntimeException> thrown = Optional.empty();
@@ -64,7 +64,7 @@ final class Transactions {
       expectedKeys = transaction.keysForSnapshot();
       LockSupport.parkNanos(BETWEEN_RUNS.nanosAfter(conflicts));
     }
-    throw new NotAppliedException(Reason.UNAVAILABLE,
+    throw new NotAppliedException(Reason.CONTENDED,
         "transaction: other writers have changed its keys in each run for " + transport.timeout().toMillis() + " ms");
   }
 
