@@ -15,8 +15,10 @@ public interface ClientConnection {
 
   Executor thread();
 
-  /** While it has a watcher, the connection counts only as that. */
-  void setWatching(boolean isWatching);
+  /** While it has a watcher, the connection counts only as that. {@code onClientGone} runs once the client has closed its side. */
+  void beginWatching(Runnable onClientGone);
+
+  void endWatching();
 
   void close();
 }

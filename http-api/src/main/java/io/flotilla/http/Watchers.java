@@ -8,7 +8,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
+/**
+ * Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when their client closes its side of the
+ * connection, or the node stops. Thread-safe.
+ */
 public final class Watchers {
   private final Places places;
   private final Holdings holdings = new Holdings(ConnectionBudget.MAX_WATCHERS);
@@ -38,7 +41,7 @@ public final class Watchers {
     return Problem.overloaded("the limit of %d watchers is reached".formatted(count()), ConnectionBudget.MAX_WATCHERS).refused();
   }
 
-  /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
+  /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, the client has gone, or the node stops. */
   public <T> CompletionStage<T> await(ClientConnection connection, Supplier<CompletionStage<T>> wait, T otherwise) {
     if (isStopping || !maybeTakePlace(connection)) {
       return CompletableFuture.completedFuture(otherwise);
@@ -74,11 +77,11 @@ public final class Watchers {
       connection.close();
     });
     enders.add(ender);
-    connection.setWatching(true);
+    connection.beginWatching(ender);
     holding.set(connection.tenant(), 1);
     return () -> {
       holding.release();
-      connection.setWatching(false);
+      connection.endWatching();
       enders.remove(ender);
       places.removeWatcher();
     };
@@ -89,11 +92,12 @@ public final class Watchers {
     enders.forEach(Runnable::run);
   }
 
-  /** Running it ends the wait for the next piece. */
+  /** Running it ends the stream, and the wait for its next piece. */
   private final class CountedStream implements Pieces, Runnable {
     private final Pieces events;
     private final Runnable release;
     private volatile CompletableFuture<Optional<byte[]>> awaited = new CompletableFuture<>();
+    private volatile boolean hasEnded;
 
     CountedStream(ClientConnection connection, Pieces events) {
       this.events = events;
@@ -102,8 +106,8 @@ public final class Watchers {
 
     @Override
     public CompletionStage<Optional<byte[]>> next() {
-      awaited = (isStopping ? NONE : events).next().toCompletableFuture().copy();
-      if (isStopping) { // The stop may have ended only the previous wait.
+      awaited = (isStopping || hasEnded ? NONE : events).next().toCompletableFuture().copy();
+      if (isStopping || hasEnded) { // Another thread may have ended only the previous wait.
         run();
       }
       return awaited;
@@ -111,6 +115,7 @@ public final class Watchers {
 
     @Override
     public void run() {
+      hasEnded = true;
       awaited.complete(Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.LeaseId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +52,32 @@ class CoordinationRoutesTest {
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).contains(detail);
     assertThat(server.store.requests()).isEmpty();
+  }
+
+  /** Each wait would outlast its client by 15 s or more, so these rounds together would exceed the time limit. */
+  @ParameterizedTest
+  @Timeout(120)
+  @CsvSource(delimiter = '|', textBlock = """
+      GET /v1/watch?key=a             | ''
+      GET /v1/watch?key=a&wait=50s    | ''
+      POST /v1/locks/%7Bu%7D?wait=50s | {"lease":"LEASE"}
+      """)
+  void aWatcherWhoseClientHasClosedFreesItsPlace(String request, String json) {
+    String body = json.replace("LEASE", LEASE);
+    try (TestServer small = new TestServer("flotilla.http.max-watchers = 1")) {
+      if (!body.isEmpty()) {
+        small.store.answerWith(new KvReply.Queued(LeaseId.parse(LEASE).orElseThrow(), 1, 1));
+      }
+      for (int round = 0; round < 20; round++) {
+        try (RawConnection client = small.connect()) {
+          client.send("%s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(request, body.length(), body));
+          small.awaitAssert(() -> assertThat(small.watchers.count()).isOne());
+          client.endOutput(); // A close with unread bytes would send a reset instead.
+          small.awaitAssert(() -> assertThat(small.watchers.count()).isZero());
+        }
+      }
+    }
   }
 
   @Test

@@ -31,7 +31,10 @@ final class FakeConnection implements ClientConnection {
   }
 
   @Override
-  public void setWatching(boolean isWatching) {}
+  public void beginWatching(Runnable onClientGone) {}
+
+  @Override
+  public void endWatching() {}
 
   @Override
   public void close() {

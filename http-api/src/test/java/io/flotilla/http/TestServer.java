@@ -142,6 +142,7 @@ final class TestServer implements AutoCloseable {
   final KvClient groupClient;
   volatile RequestListener requests = RequestListener.NONE;
   final List<Route> routes;
+  final Watchers watchers;
   final HttpServer.Binding binding;
   private final boolean controlsAccess;
   private final ActorTestKit testKit;
@@ -157,6 +158,7 @@ final class TestServer implements AutoCloseable {
     HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers,
         budgetNanos::get, request -> requests.onServed(request));
     routes = setup.routes();
+    watchers = setup.http().watchers();
     controlsAccess = setup.http().settings().controlsAccess();
     binding = HttpServer.start(testKit.system(), LOOPS, setup).toCompletableFuture().join();
   }

@@ -6,6 +6,7 @@ import io.flotilla.port.Link;
 import io.flotilla.port.budget.Holdings;
 import io.flotilla.traffic.ClientAddress;
 import io.flotilla.traffic.Tenant;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** What other threads may know of a {@link RestConnection}, and its place among those of its user. Thread-safe. */
@@ -17,7 +18,8 @@ final class ConnectionState implements ClientConnection {
   private volatile Tenant tenant = Tenant.STRANGERS;
   private volatile boolean hasInputEnded;
   private boolean isCounted;
-  private boolean isWatching;
+  /** Ends the watcher, if the connection has one. */
+  private Optional<Runnable> watcher = Optional.empty();
 
   ConnectionState(Link link, ClientAddress address, Executor thread, Holdings.Holding holding) {
     this.link = link;
@@ -47,6 +49,11 @@ final class ConnectionState implements ClientConnection {
 
   void onInputEnded() {
     hasInputEnded = true;
+    watcher().ifPresent(Runnable::run);
+  }
+
+  private synchronized Optional<Runnable> watcher() {
+    return watcher;
   }
 
   @Override
@@ -55,8 +62,20 @@ final class ConnectionState implements ClientConnection {
   }
 
   @Override
-  public synchronized void setWatching(boolean watches) {
-    isWatching = watches;
+  public void beginWatching(Runnable onClientGone) {
+    setWatcher(Optional.of(onClientGone));
+    if (hasInputEnded) {
+      onClientGone.run();
+    }
+  }
+
+  @Override
+  public void endWatching() {
+    setWatcher(Optional.empty());
+  }
+
+  private synchronized void setWatcher(Optional<Runnable> next) {
+    watcher = next;
     updateHolding();
   }
 
@@ -66,7 +85,7 @@ final class ConnectionState implements ClientConnection {
   }
 
   private synchronized void updateHolding() {
-    holding.set(tenant, isCounted && !isWatching ? 1 : 0);
+    holding.set(tenant, isCounted && watcher.isEmpty() ? 1 : 0);
   }
 
   @Override

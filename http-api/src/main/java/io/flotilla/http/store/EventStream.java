@@ -28,7 +28,7 @@ final class EventStream implements Pieces {
   private Optional<EventPages.Encoded> page = Optional.empty();
   private int pieceIndex;
   private boolean hasBegun;
-  private boolean isClosed;
+  private volatile boolean isClosed;
 
   EventStream(Watches watches, EventPages pages, WatchMetrics metrics, Topic topic, WatchId after, BooleanSupplier mayRead) {
     this.watches = watches;
@@ -55,7 +55,7 @@ final class EventStream implements Pieces {
     }
     releasePage();
     // If the page was dropped inside an event, the stream ends. The client ignores the incomplete event, and connects again.
-    return position.map(after -> watches.next(topic, after, PROGRESS_INTERVAL).thenCompose(this::onReply)).orElse(END);
+    return position.map(after -> watches.next(topic, after, PROGRESS_INTERVAL, () -> !isClosed).thenCompose(this::onReply)).orElse(END);
   }
 
   /** If the history is lost, the stream ends, and the client's next request is answered 410. */

@@ -58,7 +58,8 @@ final class LockRoutes {
       // The client cannot renew a new lease before it knows the id.
       Duration limit = join.lifetime() instanceof Lifetime.Ttl(var ttl, _) ? Collections.min(List.of(wait, ttl.dividedBy(3))) : wait;
       return writer.apply(join).thenCompose(joined -> limit.isZero() ? CompletableFuture.completedFuture(joined)
-          : watchers.await(connection, () -> client.awaitTurn(lock, joined, limit), joined)).thenApply(StoreAnswers::of);
+          : watchers.await(connection, () -> client.awaitTurn(lock, joined, limit, connection::awaitsResponse), joined))
+          .thenApply(StoreAnswers::of);
     });
   }
 

@@ -73,7 +73,7 @@ final class WatchRoutes {
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
       return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(call, nothing))
-          : watchers.await(connection, () -> watches.next(topic, start, limit), nothing)
+          : watchers.await(connection, () -> watches.next(topic, start, limit, connection::awaitsResponse), nothing)
               .thenApplyAsync(page -> answer(call, caller.mayStillRead(topic.range()) ? page : nothing)); // Encoding would delay the hub.
     });
   }

@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -260,7 +261,12 @@ public final class CoordinationClient implements KvClient {
 
   /** If the reply to a {@link KvRequest.Join} is {@link KvReply.Queued}, waits until the lease holds the lock. Returns its latest place. */
   public CompletionStage<KvReply> awaitTurn(Key lock, KvReply joined, Duration limit) {
-    return calls.make(() -> new LockWait(this, time, lock, limit).start(joined), OpenCalls::refusal, joined);
+    return awaitTurn(lock, joined, limit, () -> true);
+  }
+
+  /** The same, but the wait also ends soon after {@code isWanted} has become false. It must not block. The lease stays in the queue. */
+  public CompletionStage<KvReply> awaitTurn(Key lock, KvReply joined, Duration limit, BooleanSupplier isWanted) {
+    return calls.make(() -> new LockWait(this, time, lock, limit, isWanted).start(joined), OpenCalls::refusal, joined);
   }
 
   // Watches

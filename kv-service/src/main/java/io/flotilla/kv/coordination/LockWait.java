@@ -11,6 +11,7 @@ import io.flotilla.kv.watch.WatchReply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Waits for the turn of a lease in a lock's queue. */
 final class LockWait {
@@ -18,13 +19,15 @@ final class LockWait {
   private final ClientTime time;
   private final Key lock;
   private final long deadlineNanos;
+  private final BooleanSupplier isWanted;
   private final CompletableFuture<KvReply> result = new CompletableFuture<>();
 
-  LockWait(CoordinationClient client, ClientTime time, Key lock, Duration limit) {
+  LockWait(CoordinationClient client, ClientTime time, Key lock, Duration limit, BooleanSupplier isWanted) {
     this.client = client;
     this.time = time;
     this.lock = lock;
     this.deadlineNanos = time.nanos() + limit.toNanos();
+    this.isWanted = isWanted;
   }
 
   CompletionStage<KvReply> start(KvReply joined) {
@@ -42,11 +45,13 @@ final class LockWait {
 
   private void watch(KvReply.Queued queued) {
     Topic turn = Topic.turn(lock, queued.lease());
-    client.watches().next(turn, WatchId.of(turn, queued.revision()), time.until(deadlineNanos)).thenAccept(reply -> {
+    client.watches().next(turn, WatchId.of(turn, queued.revision()), time.until(deadlineNanos), isWanted).thenAccept(reply -> {
       if (reply instanceof WatchReply.Page(var events, _, _) && !events.isEmpty() && events.getLast().changes().getLast() instanceof Change.Acquire got) {
         result.complete(new KvReply.Held(got.lease(), got.token()));
-      } else {
+      } else if (isWanted.getAsBoolean()) {
         readPlace(queued);
+      } else {
+        result.complete(queued);
       }
     });
   }

@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -48,7 +49,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
   public sealed interface Command {}
 
-  record Poll(Topic topic, WatchId after, Duration limit, CompletableFuture<WatchReply> promise) implements Command {}
+  record Poll(Topic topic, WatchId after, Duration limit, BooleanSupplier isWanted, CompletableFuture<WatchReply> promise) implements Command {}
 
   private record Replied(Outbox outbox, List<Inquiry> asked, long sentNanos, GroupReply reply) implements Command {}
 
@@ -71,6 +72,11 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
       this.poll = poll;
       this.deadlineNanos = nowNanos + poll.limit.toNanos();
       this.position = poll.after;
+    }
+
+    /** The node's limit of watchers no longer counts a poll whose client has gone, so such polls must not pile up. */
+    boolean isOver(long nowNanos) {
+      return nowNanos - deadlineNanos >= 0 || !poll.isWanted.getAsBoolean();
     }
   }
 
@@ -294,7 +300,7 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
 
   private void onTick() {
     long nowNanos = clock.nanos();
-    for (Waiter waiter : waiters.stream().filter(waiter -> nowNanos - waiter.deadlineNanos >= 0).toList()) {
+    for (Waiter waiter : waiters.stream().filter(waiter -> waiter.isOver(nowNanos)).toList()) {
       leave(waiter);
       waiter.poll.promise.complete(WatchReply.Page.empty(waiter.position));
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -80,12 +81,17 @@ public final class Watches {
    * For a node's own client, the result completes on the hub's thread, so callbacks must not block.
    */
   public CompletionStage<WatchReply> next(Topic topic, WatchId after, Duration wait) {
-    return calls.make(() -> poll(topic, after, wait), OpenCalls::refusal, WatchReply.Page.empty(after));
+    return next(topic, after, wait, () -> true);
   }
 
-  private CompletionStage<WatchReply> poll(Topic topic, WatchId after, Duration wait) {
+  /** The same, but the wait also ends soon after {@code isWanted} has become false. The hub's thread calls it, so it must not block. */
+  public CompletionStage<WatchReply> next(Topic topic, WatchId after, Duration wait, BooleanSupplier isWanted) {
+    return calls.make(() -> poll(topic, after, wait, isWanted), OpenCalls::refusal, WatchReply.Page.empty(after));
+  }
+
+  private CompletionStage<WatchReply> poll(Topic topic, WatchId after, Duration wait, BooleanSupplier isWanted) {
     CompletableFuture<WatchReply> promise = new CompletableFuture<>();
-    hub.tell(new WatchHub.Poll(topic, after, wait, promise));
+    hub.tell(new WatchHub.Poll(topic, after, wait, isWanted, promise));
     return promise;
   }
 

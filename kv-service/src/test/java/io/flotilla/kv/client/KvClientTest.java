@@ -30,6 +30,7 @@ import io.flotilla.kv.coordination.HeldLock;
 import io.flotilla.kv.coordination.Lease;
 import io.flotilla.kv.coordination.Watch;
 import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.kv.watch.WatchReply;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.Membership;
@@ -70,6 +71,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -312,6 +314,24 @@ class KvClientTest {
     first.close();
     assertThat(wasFreeInCallback).succeedsWithin(PATIENCE).isEqualTo(false);
     assertThat(List.of(tag + "wanted", tag + "held")).allMatch(KvClientTest::isFree);
+  }
+
+  @Test
+  void aWaitEndsOnceItIsNoLongerWanted() {
+    Key lock = Key.of("unwanted");
+    client.lock("unwanted", client.lease("unwanted", TTL).join()).join();
+    KvReply queued = done(client.execute(new KvRequest.Join(lock, client.lease("unwanted", TTL).join().lifetime(), 1, new byte[0], true)));
+    Topic topic = Topic.prefix("unchanged/");
+    Duration day = Duration.ofDays(1);
+    AtomicBoolean isWanted = new AtomicBoolean(true);
+    CompletionStage<KvReply> turn = client.awaitTurn(lock, queued, day, isWanted::get);
+    CompletionStage<WatchReply> events = client.watches().current(topic, Optional.empty())
+        .thenCompose(now -> client.watches().next(topic, ((WatchReply.Page) now).next(), day, isWanted::get));
+
+    isWanted.set(false);
+
+    assertThat(turn).succeedsWithin(PATIENCE).isEqualTo(queued);
+    assertThat(events).succeedsWithin(PATIENCE).isInstanceOf(WatchReply.Page.class);
   }
 
   @Test
