@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,7 +31,7 @@ final class Leases {
   private final NavigableMap<LeaseId, StoredLease> byId = new TreeMap<>();
   /** Only the leases that this group serves. The others cannot be renewed here, so they must not expire. */
   private final NavigableSet<StoredLease> byDeadline = new TreeSet<>(Leases::compareDeadlines);
-  private final NavigableMap<byte[], NavigableSet<Place>> byLock = new TreeMap<>(Arrays::compareUnsigned);
+  private final NavigableMap<byte[], RankedSet<Place>> byLock = new TreeMap<>(Arrays::compareUnsigned);
   private long sizeBytes;
 
   Leases(Ranges ranges, Revisions revisions) {
@@ -71,7 +72,7 @@ final class Leases {
     if (ranges.of(lease.id().unit().utf8()).isServed()) {
       byDeadline.add(lease);
     }
-    lease.places().forEach(place -> byLock.computeIfAbsent(place.lock().utf8(), _ -> new TreeSet<>(ARRIVAL)).add(place));
+    lease.places().forEach(place -> byLock.computeIfAbsent(place.lock().utf8(), _ -> new RankedSet<>(ARRIVAL)).put(place));
   }
 
   void remove(LeaseId id) {
@@ -83,8 +84,15 @@ final class Leases {
     if (former != null) {
       sizeBytes -= former.sizeBytes();
       byDeadline.remove(former);
-      former.places().forEach(place -> byLock.computeIfPresent(place.lock().utf8(), (_, all) -> all.remove(place) && all.isEmpty() ? null : all));
+      former.places().forEach(this::dequeue);
     }
+  }
+
+  private void dequeue(Place place) {
+    byLock.computeIfPresent(place.lock().utf8(), (_, queue) -> {
+      queue.delete(place);
+      return queue.isEmpty() ? null : queue;
+    });
   }
 
   Optional<StoredLease> nextToExpire(Predicate<StoredLease> mayEnd) {
@@ -115,8 +123,13 @@ final class Leases {
   }
 
   /** The places of each lock in the order of their arrival, so the holders come first. Do not change the map. */
-  NavigableMap<byte[], NavigableSet<Place>> byLock() {
+  NavigableMap<byte[], RankedSet<Place>> byLock() {
     return byLock;
+  }
+
+  /** Do not change the set. */
+  RankedSet<Place> placesOf(Key lock) {
+    return Objects.requireNonNullElseGet(byLock.get(lock.utf8()), () -> new RankedSet<>(ARRIVAL));
   }
 
   long sizeBytes() {

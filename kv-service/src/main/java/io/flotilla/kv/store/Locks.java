@@ -10,8 +10,6 @@ import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.StoredLease;
 import io.flotilla.kv.StoredLease.Place;
-import java.util.Collections;
-import java.util.NavigableSet;
 import java.util.Optional;
 
 /** The rules of locks: the first places hold the permits, and the others wait in order. A semaphore is a lock with several permits. */
@@ -29,7 +27,7 @@ final class Locks {
     if (join.lifetime() instanceof Lifetime.Leased && known.isEmpty()) {
       return new KvReply.NoLease();
     }
-    NavigableSet<Place> places = placesOf(join.lock());
+    RankedSet<Place> places = leases.placesOf(join.lock());
     if (!places.isEmpty() && places.first().permits() != join.permits()) {
       return new KvReply.Conflict("the lock '%s' is in use with permits = %s, not %s".formatted(join.lock(), places.first().permits(), join.permits()));
     }
@@ -47,7 +45,7 @@ final class Locks {
     if (lease.places().size() >= KvLimits.MAX_LEASE_LOCKS) {
       return new KvReply.Conflict("a lease can hold or wait for at most %s locks".formatted(KvLimits.MAX_LEASE_LOCKS));
     }
-    NavigableSet<Place> places = placesOf(join.lock());
+    RankedSet<Place> places = leases.placesOf(join.lock());
     long ticket = places.isEmpty() ? 0 : places.last().ticket() + 1;
     leases.put(lease.withPlace(new Place(join.lock(), lease.id(), join.permits(), join.value(), ticket, 0)));
     maybeGivePermit(join.lock(), join.permits());
@@ -72,7 +70,7 @@ final class Locks {
 
   /** A revision frees at most one permit of a lock, so each holder has its own token. */
   private void maybeGivePermit(Key lock, int permits) {
-    placesOf(lock).stream().limit(permits).filter(place -> !place.holds()).findFirst().ifPresent(next -> {
+    leases.placesOf(lock).stream().limit(permits).filter(place -> !place.holds()).findFirst().ifPresent(next -> {
       long token = revisions.next();
       leases.put(leases.find(next.lease()).orElseThrow().withPlace(next.withToken(token)));
       revisions.add(new Change.Acquire(lock, next.lease(), token, next.value()));
@@ -80,12 +78,12 @@ final class Locks {
   }
 
   Optional<LeaseId> holderOf(Key lock, long token) {
-    return placesOf(lock).stream().takeWhile(Place::holds).filter(holder -> holder.token() == token).findFirst().map(Place::lease);
+    return leases.placesOf(lock).stream().takeWhile(Place::holds).filter(holder -> holder.token() == token).findFirst().map(Place::lease);
   }
 
   KvReply placeOf(StoredLease lease, Key lock) {
     return lease.placeIn(lock).<KvReply>map(place -> place.holds() ? new KvReply.Held(lease.id(), place.token())
-        : new KvReply.Queued(lease.id(), placesOf(lock).headSet(place).size(), revisions.latest())).orElseGet(() -> noPlace(lock));
+        : new KvReply.Queued(lease.id(), leases.placesOf(lock).rankOf(place), revisions.latest())).orElseGet(() -> noPlace(lock));
   }
 
   private static KvReply noPlace(Key lock) {
@@ -93,7 +91,8 @@ final class Locks {
   }
 
   KvReply.LockState stateOf(Key lock) {
-    return new KvReply.LockState(lock, placesOf(lock).size(), ScanPage.firstOf(placesOf(lock), Place::sizeBytes));
+    RankedSet<Place> places = leases.placesOf(lock);
+    return new KvReply.LockState(lock, places.size(), ScanPage.firstOf(places, Place::sizeBytes));
   }
 
   KvReply scan(KvRequest.Scan scan, Ranges ranges) {
@@ -109,9 +108,5 @@ final class Locks {
 
   long waiting() {
     return leases.byLock().values().stream().mapToLong(places -> Math.max(0, places.size() - places.first().permits())).sum();
-  }
-
-  private NavigableSet<Place> placesOf(Key lock) {
-    return leases.byLock().getOrDefault(lock.utf8(), Collections.emptyNavigableSet());
   }
 }
