@@ -8,11 +8,22 @@ final class Names {
 
   private Names() {}
 
+  /** The key's first segment. */
+  static String shortPrefixOf(String key) {
+    return cut(key.substring(0, endOfSegment(key, 0)), MAX_LENGTH);
+  }
+
+  /** The key's first two segments. Empty if it has only one. */
+  static String longPrefixOf(String key) {
+    int firstEnd = endOfSegment(key, 0);
+    return firstEnd < key.length() ? cut(key.substring(0, endOfSegment(key, firstEnd)), MAX_LENGTH) : "";
+  }
+
   /**
    * The end of the key's next segment, after its {@code /} or {@code :}. A separator at {@code from} does not count, so
    * the first segment of {@code /app/a} is {@code /app/}.
    */
-  static int endOfSegment(String key, int from) {
+  private static int endOfSegment(String key, int from) {
     int limit = Math.min(key.length(), MAX_LENGTH);
     for (int at = from + 1; at < limit; at++) {
       char next = key.charAt(at);

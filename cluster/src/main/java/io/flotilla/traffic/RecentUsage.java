@@ -1,7 +1,10 @@
 package io.flotilla.traffic;
 
 import io.flotilla.traffic.Usage.Dimension;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The traffic of one port in the last 50 to 60 seconds. Thread-safe. */
@@ -26,6 +29,7 @@ final class RecentUsage {
     private final HeavyHitters users = new HeavyHitters();
     private final HeavyHitters addresses = new HeavyHitters();
     private final HeavyHitters connections = new HeavyHitters();
+    /** One segment would merge all of {@code /registry/}, and two would scatter {@code users/ID/}. So both count. */
     private final HeavyHitters shortPrefixes = new HeavyHitters();
     private final HeavyHitters longPrefixes = new HeavyHitters();
     private long totalRequests;
@@ -39,17 +43,19 @@ final class RecentUsage {
       users.add(Names.cut(request.user(), Names.MAX_LENGTH), requests, bytes);
       addresses.add(request.address().host(), requests, bytes);
       connections.add(request.address().hostAndPort(), requests, bytes);
-      if (!request.key().isEmpty()) {
-        addPrefixes(request.key(), requests, bytes);
-      }
+      addPrefixes(shortPrefixes, Names::shortPrefixOf, request.keys(), requests, bytes);
+      addPrefixes(longPrefixes, Names::longPrefixOf, request.keys(), requests, bytes);
     }
 
-    /** One segment would merge all of {@code /registry/}, and two would scatter {@code users/ID/}. So both count. */
-    private void addPrefixes(String key, long requests, long bytes) {
-      int firstEnd = Names.endOfSegment(key, 0);
-      shortPrefixes.add(Names.cut(key.substring(0, firstEnd), Names.MAX_LENGTH), requests, bytes);
-      if (firstEnd < key.length()) {
-        longPrefixes.add(Names.cut(key.substring(0, Names.endOfSegment(key, firstEnd)), Names.MAX_LENGTH), requests, bytes);
+    /** A request counts once for each prefix of its keys. The keys share its bytes equally. */
+    private static void addPrefixes(HeavyHitters table, UnaryOperator<String> prefixOf, List<String> keys, long requests, long bytes) {
+      Set<String> counted = new HashSet<>();
+      for (String key : keys) {
+        String prefix = prefixOf.apply(key);
+        if (!prefix.isEmpty()) {
+          boolean isNew = keys.size() == 1 || counted.add(prefix);
+          table.add(prefix, isNew ? requests : 0, bytes / keys.size());
+        }
       }
     }
 

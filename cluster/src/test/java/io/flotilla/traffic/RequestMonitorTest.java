@@ -97,6 +97,15 @@ class RequestMonitorTest {
   }
 
   @Test
+  void aRequestCountsOnceForEachPrefixAndItsKeysShareItsBytes() {
+    List<String> keys = List.of("stock/lamp", "sale/1", "sale/2", "sale/1");
+    monitor.onServed(new ServedRequest(ClientPort.REST, Kind.TIMED, "batch", keys, "shop", CLIENT, 30, 10, "200", 1, 0));
+    assertThat(rows(Dimension.PREFIX)).map(row -> "%s %d %d".formatted(row.name(), row.requests(), row.bytes()))
+        .containsExactlyInAnyOrder("stock/ 1 10", "stock/lamp 1 10", "sale/ 1 30", "sale/1 1 20", "sale/2 1 10");
+    assertThat(rows(Dimension.TOTAL)).containsExactly(new Usage(ClientPort.REST, Dimension.TOTAL, "", 1, 40));
+  }
+
+  @Test
   void trafficIsForgottenAfterAMinute() {
     serve(Kind.TIMED, "early", 1);
     nowNanos += 59_000 * MILLI;

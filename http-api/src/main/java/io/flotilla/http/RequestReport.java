@@ -6,6 +6,7 @@ import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -19,7 +20,7 @@ public final class RequestReport {
   private final long startedNanos = System.nanoTime();
   private Optional<Call> call = Optional.empty();
   private Kind kind = Kind.TIMED;
-  private String key = "";
+  private List<String> keys = List.of();
   private String user = "";
   private boolean hasParts;
   private volatile long throttledNanos;
@@ -42,10 +43,14 @@ public final class RequestReport {
     user = caller.name();
   }
 
-  /** The first key counts. Without any, the report has the one that {@link TargetKeys} finds. */
   public void onKey(String used) {
-    if (key.isEmpty()) {
-      key = used;
+    onKeys(List.of(used));
+  }
+
+  /** The first call counts. Without any, the report has the key that {@link TargetKeys} finds. */
+  public void onKeys(List<String> used) {
+    if (keys.isEmpty()) {
+      keys = used;
     }
   }
 
@@ -66,7 +71,7 @@ public final class RequestReport {
 
   /** Reports one operation. Any thread may call this. */
   public void onPartEnded(String operation, String partKey, long requestBytes, long responseBytes, String status) {
-    send(Kind.TIMED, operation, partKey, requestBytes, responseBytes, status);
+    send(Kind.TIMED, operation, List.of(partKey), requestBytes, responseBytes, status);
   }
 
   /** For the response to the request, or to one of its operations. Any thread may call this. */
@@ -83,12 +88,12 @@ public final class RequestReport {
     if (hasParts) {
       return response;
     }
-    if (key.isEmpty() && call.isPresent()) {
-      key = TargetKeys.of(call.get());
+    if (keys.isEmpty() && call.isPresent()) {
+      keys = List.of(TargetKeys.of(call.get()));
     }
     String operation = call.isPresent() ? call.get().route().toString() : "unknown";
     long responseBytes = sendsContent && response.content() instanceof Content.Whole whole ? whole.bytes().length : 0;
-    send(kind, operation, key, requestBytes, responseBytes, Integer.toString(response.status()));
+    send(kind, operation, keys, requestBytes, responseBytes, Integer.toString(response.status()));
     call = Optional.empty(); // A stream must not keep the request's headers in memory.
     return response.content() instanceof Content.Streamed(var type, var pieces, boolean endsSoon, var length)
         ? response.withContent(new Content.Streamed(type, counted(operation, pieces), endsSoon, length))
@@ -101,7 +106,7 @@ public final class RequestReport {
       public CompletionStage<Optional<byte[]>> next() {
         return pieces.next().thenApply(piece -> {
           if (piece.isPresent() && piece.get().length > 0) {
-            send(Kind.STREAMED, operation, key, 0, piece.get().length, "");
+            send(Kind.STREAMED, operation, keys, 0, piece.get().length, "");
           }
           return piece;
         });
@@ -114,8 +119,8 @@ public final class RequestReport {
     };
   }
 
-  private void send(Kind as, String operation, String usedKey, long requestBytes, long responseBytes, String status) {
-    listener.onServed(new ServedRequest(ClientPort.REST, as, operation, usedKey, user, address, requestBytes,
+  private void send(Kind as, String operation, List<String> usedKeys, long requestBytes, long responseBytes, String status) {
+    listener.onServed(new ServedRequest(ClientPort.REST, as, operation, usedKeys, user, address, requestBytes,
         responseBytes, status, System.nanoTime() - startedNanos, throttledNanos));
   }
 }

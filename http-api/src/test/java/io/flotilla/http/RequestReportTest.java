@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.KvReply;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.RequestMonitor;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
+import io.flotilla.traffic.Usage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -76,6 +79,18 @@ class RequestReportTest {
     SERVER.send("POST", "/v1/batch", """
         {"ops":[{"op":"delete","key":"a"},{"op":"delete","key":"b"}]}""", "Content-Type", "application/json");
     assertThat(served).map(RequestReportTest::summaryOf).containsExactly("TIMED POST /v1/batch [a] 200");
+  }
+
+  @Test
+  void eachKeyOfABatchCountsForItsOwnPrefix() {
+    RequestMonitor monitor = new RequestMonitor(Duration.ZERO, () -> 0);
+    SERVER.requests = monitor;
+    SERVER.send("POST", "/v1/batch", """
+        {"if":[{"key":"open","absent":true}], "then":[{"op":"add","key":"stock/lamp","by":1},{"op":"put","key":"sale/1","value":""}],
+         "else":[{"op":"get","key":"sale/2"}]}""", "Content-Type", "application/json");
+
+    assertThat(monitor.lastMinute().rows()).filteredOn(row -> row.dimension() == Usage.Dimension.PREFIX).map(Usage::name)
+        .containsExactlyInAnyOrder("open", "stock/", "stock/lamp", "sale/", "sale/1", "sale/2");
   }
 
   @Test

@@ -168,19 +168,12 @@ final class KvRoutes {
     var writer = writerOf(headers);
     return bodies.read(call.request(), BodyLimit.ofBatch(settings), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
-      call.request().report().onKey(firstKeyOf(batch));
+      call.request().report().onKeys(batch.keys().stream().map(Key::toString).toList());
       Demand.Kind kind = batch.onlyReads() ? Demand.Kind.READ : Demand.Kind.ofWrite(body.length);
       return throttled.respond(call, kind, body.length, () -> writer.apply(batch)
           .thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
           .thenApply(batch.onlyReads() ? call.reads()::counted : call.reads()::countedAfterWrite));
     });
-  }
-
-  private static String firstKeyOf(KvRequest.Batch batch) {
-    if (!batch.checks().isEmpty()) {
-      return batch.checks().getFirst().key().toString();
-    }
-    return batch.operations().isEmpty() ? "" : batch.operations().getFirst().key().toString();
   }
 
   private CompletionStage<Response> transactions(Call call) {

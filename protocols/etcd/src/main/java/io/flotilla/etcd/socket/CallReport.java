@@ -15,6 +15,7 @@ import io.flotilla.traffic.RequestListener;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.traffic.ServedRequest.Kind;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,7 +28,7 @@ final class CallReport {
   private long beganNanos = System.nanoTime();
   private Kind kind = Kind.TIMED;
   private String operation = "unknown";
-  private String key = "";
+  private List<String> keys = List.of();
   private String user = "";
   /** Only refusals show these two, because a stranger chooses them. */
   private String path = "";
@@ -38,7 +39,6 @@ final class CallReport {
   private boolean isCounted;
   /** A stream of lease renewals has one that is timed. Those that arrive before its answer only count. */
   private boolean isRenewing;
-  private boolean hasKey;
   private boolean hasEnded;
   private LongSupplier throttledNanos = () -> 0;
 
@@ -80,10 +80,9 @@ final class CallReport {
   }
 
   void onRequest(Request request) {
-    String own = RequestKeys.of(request);
+    List<String> own = RequestKeys.of(request);
     if (!own.isEmpty()) {
-      key = hasKey ? commonFolderOf(key, own) : own;
-      hasKey = true;
+      keys = keys.isEmpty() ? own : List.of(commonFolderOf(keys.getFirst(), own.getFirst()));
     }
     if (request instanceof AuthenticateRequest login) {
       claimedUser = login.name();
@@ -109,9 +108,9 @@ final class CallReport {
     responseBytes += bytes;
     if (isRenewing) {
       isRenewing = false;
-      send(Kind.TIMED, key, Code.OK.name());
+      send(Kind.TIMED, keys, Code.OK.name());
     } else if (isCounted) {
-      send(Kind.STREAMED, key, "");
+      send(Kind.STREAMED, keys, "");
     }
   }
 
@@ -125,6 +124,7 @@ final class CallReport {
   /** Only a missing permission names the key. Otherwise each key of a flood would count as a new refusal. */
   void maybeReportRefusal(EtcdError error) {
     error.refusal().ifPresent(cause -> {
+      String key = keys.isEmpty() ? "" : keys.getFirst();
       String request = cause.kind() == Refusal.Kind.PERMISSION && !key.isEmpty() ? path + " " + key : path;
       listener.onRefused((request.isEmpty() ? cause : cause.in(request)).of(ClientPort.ETCD, address, user()));
     });
@@ -133,16 +133,16 @@ final class CallReport {
   /** Only the first end counts. */
   void onEnded(Code code) {
     if (isRenewing) {
-      send(Kind.TIMED, key, code.name());
+      send(Kind.TIMED, keys, code.name());
     } else if (!isCounted) {
-      send(kind, key, code.name());
+      send(kind, keys, code.name());
     }
     hasEnded = true;
   }
 
-  private void send(Kind as, String usedKey, String status) {
+  private void send(Kind as, List<String> usedKeys, String status) {
     if (!hasEnded) {
-      listener.onServed(new ServedRequest(ClientPort.ETCD, as, operation, usedKey, user, address, requestBytes,
+      listener.onServed(new ServedRequest(ClientPort.ETCD, as, operation, usedKeys, user, address, requestBytes,
           responseBytes, status, System.nanoTime() - beganNanos, throttledNanos.getAsLong()));
       isCounted = true;
       requestBytes = 0;

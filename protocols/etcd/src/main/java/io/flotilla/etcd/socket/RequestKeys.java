@@ -9,12 +9,12 @@ import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
 import io.flotilla.etcd.wire.ClusterMessages.SnapshotRequest;
 import io.flotilla.etcd.wire.ClusterMessages.StatusRequest;
-import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.HealthMessages.HealthCheckRequest;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
 import io.flotilla.etcd.wire.KvMessages.PutRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
+import io.flotilla.etcd.wire.KvMessages.RequestOp;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseGrantRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
@@ -35,9 +35,11 @@ import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import io.flotilla.text.RawText;
 import io.flotilla.traffic.ServedRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
-/** Finds the key of a request, or the first of several. */
+/** Finds the keys of a request. */
 final class RequestKeys {
   /** A Java character takes at most three bytes. So a longer key still has enough characters to be shown as cut. */
   private static final int MAX_BYTES = 3 * (ServedRequest.MAX_KEY_LENGTH + 1);
@@ -45,9 +47,37 @@ final class RequestKeys {
 
   private RequestKeys() {}
 
-  /** Empty if the request has no key. */
-  static String of(Request request) {
-    byte[] whole = bytesOf(request);
+  /** A transaction has those of its comparisons and of both its branches. */
+  static List<String> of(Request request) {
+    List<String> keys = new ArrayList<>(1);
+    addTo(keys, request);
+    return keys;
+  }
+
+  private static void addTo(List<String> keys, Request request) {
+    if (request instanceof TxnRequest txn) {
+      txn.compare().forEach(comparison -> addTo(keys, comparison.key()));
+      txn.success().forEach(operation -> addTo(keys, operation));
+      txn.failure().forEach(operation -> addTo(keys, operation));
+    } else {
+      addTo(keys, bytesOf(request));
+    }
+  }
+
+  private static void addTo(List<String> keys, RequestOp operation) {
+    operation.requestRange().ifPresent(range -> addTo(keys, range));
+    operation.requestPut().ifPresent(put -> addTo(keys, put));
+    operation.requestDeleteRange().ifPresent(deletion -> addTo(keys, deletion));
+    operation.requestTxn().ifPresent(nested -> addTo(keys, nested));
+  }
+
+  private static void addTo(List<String> keys, byte[] key) {
+    if (key.length > 0) {
+      keys.add(textOf(key));
+    }
+  }
+
+  private static String textOf(byte[] whole) {
     byte[] key = whole.length > MAX_BYTES ? Arrays.copyOf(whole, MAX_BYTES) : whole;
     String text = new String(key, StandardCharsets.UTF_8); // This is several times faster than RawText.
     return text.indexOf('\uFFFD') < 0 ? text : RawText.of(key);
@@ -58,7 +88,6 @@ final class RequestKeys {
       case RangeRequest range          -> range.key();
       case PutRequest put              -> put.key();
       case DeleteRangeRequest deletion -> deletion.key();
-      case TxnRequest txn              -> firstOf(txn);
       case WatchRequest watch          -> watch.createRequest().map(WatchCreateRequest::key).orElse(NONE);
       case LockRequest lock            -> lock.name();
       case UnlockRequest unlock        -> unlock.key();
@@ -67,21 +96,10 @@ final class RequestKeys {
       case ResignRequest resign        -> resign.leader().map(LeaderKey::name).orElse(NONE);
       case LeaderRequest leader        -> leader.name();
       case ObserveRequest observe      -> observe.name();
-      case CompactionRequest _, LeaseGrantRequest _, LeaseRevokeRequest _, LeaseKeepAliveRequest _,
+      case TxnRequest _, CompactionRequest _, LeaseGrantRequest _, LeaseRevokeRequest _, LeaseKeepAliveRequest _,
           LeaseTimeToLiveRequest _, LeaseLeasesRequest _, MemberListRequest _, StatusRequest _, AlarmRequest _,
           DefragmentRequest _, AuthenticateRequest _, AuthStatusRequest _, SnapshotRequest _, MoveLeaderRequest _,
           HashKvRequest _, HealthCheckRequest _ -> NONE;
     };
-  }
-
-  private static byte[] firstOf(TxnRequest txn) {
-    if (!txn.compare().isEmpty()) {
-      return txn.compare().getFirst().key();
-    }
-    try {
-      return txn.success().isEmpty() ? NONE : bytesOf(txn.success().getFirst().request());
-    } catch (EtcdException _) {
-      return NONE; // The gateway refuses the malformed operation.
-    }
   }
 }

@@ -10,6 +10,9 @@ import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
 import io.flotilla.text.RawText;
 import io.flotilla.traffic.ClientAddress;
+import io.flotilla.traffic.RequestMonitor;
+import io.flotilla.traffic.Usage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -19,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CallReportTest {
   private final List<String> served = new ArrayList<>();
-  private final CallReport report = new CallReport(request -> served.add("%s %s [%s] %d %d %s".formatted(request.kind(),
+  private CallReport report = new CallReport(request -> served.add("%s %s [%s] %d %d %s".formatted(request.kind(),
       request.operation(), request.key(), request.requestBytes(), request.responseBytes(), request.status()).strip()),
       ClientAddress.UNKNOWN);
 
@@ -39,6 +42,19 @@ class CallReportTest {
     receive(method, json);
     report.onEnded(Code.OK);
     assertThat(served).singleElement().asString().startsWith(expected);
+  }
+
+  @Test
+  void eachKeyOfATransactionCountsForItsOwnPrefix() {
+    RequestMonitor monitor = new RequestMonitor(Duration.ZERO, () -> 0);
+    report = new CallReport(monitor, ClientAddress.UNKNOWN);
+    receive(Method.TXN, """
+        {'compare':[{'key':'YQ=='}], 'success':[{'request_put':{'key':'YQ=='}}, {}, {'request_range':{'key':'Yg=='}}],
+         'failure':[{'request_txn':{'failure':[{'request_delete_range':{'key':'Yw=='}}]}}]}""");
+    report.onEnded(Code.OK);
+
+    assertThat(monitor.lastMinute().rows()).filteredOn(row -> row.dimension() == Usage.Dimension.PREFIX)
+        .map(row -> row.name() + " " + row.requests()).containsExactlyInAnyOrder("a 1", "b 1", "c 1");
   }
 
   @Test
@@ -77,7 +93,7 @@ class CallReportTest {
   void aBinaryKeyKeepsItsFirstBytes() {
     byte[] key = new byte[1 << 20];
     key[0] = -1;
-    assertThat(RawText.bytesOf(RequestKeys.of(new UnlockRequest(key)))).startsWith(-1, 0).hasSizeBetween(201, 1000);
+    assertThat(RawText.bytesOf(RequestKeys.of(new UnlockRequest(key)).getFirst())).startsWith(-1, 0).hasSizeBetween(201, 1000);
   }
 
   private void receive(Method method, String json) {

@@ -9,7 +9,6 @@ import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.Multis;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
-import io.flotilla.zookeeper.wire.Request;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +44,7 @@ final class RequestRefusals {
       return Optional.empty();
     }
     return Multis.firstFailure(answer.body(), OF_PARTS)
-        .map(failure -> ofCode(failure.code(), request.title() + " of " + pathOf(request.decode(), failure.part())));
+        .map(failure -> ofCode(failure.code(), request.title() + " of " + request.pathsOfParts().get(failure.part())));
   }
 
   private static Refusal.Cause ofLargeAnswer(Waiting request) {
@@ -64,10 +63,5 @@ final class RequestRefusals {
     }
     return new Refusal.Cause(UNSUPPORTED, ("the ACL in %s is empty, malformed or too large, has an unsupported scheme, "
         + "or has the scheme auth although the client has no identity").formatted(call));
-  }
-
-  private static String pathOf(Request multi, int index) {
-    Request part = multi instanceof Request.Multi(var parts) ? parts.get(index) : ((Request.MultiRead) multi).parts().get(index);
-    return ((Request.Part) part).path();
   }
 }

@@ -35,7 +35,7 @@ final class RequestReports {
   }
 
   void onHandshakeEnded(long requestBytes, long answerBytes, String status, long receivedNanos) {
-    send(Kind.TIMED, "connect", "", requestBytes, answerBytes, status, gateway.nanos() - receivedNanos);
+    send(Kind.TIMED, "connect", List.of(), requestBytes, answerBytes, status, gateway.nanos() - receivedNanos);
   }
 
   void onThrottled(long nanos) {
@@ -46,7 +46,7 @@ final class RequestReports {
   /** A ping waits on purpose, for the next renewal of the sessions. */
   void onEnded(Waiting request, long answerBytes, String status, long nowNanos) {
     Kind kind = request.kind() == Waiting.Kind.PING ? Kind.WAITING : Kind.TIMED;
-    send(kind, request.title(), pathOf(request), request.frameBytes(), answerBytes, status, nowNanos - request.receivedNanos());
+    send(kind, request.title(), pathsOf(request), request.frameBytes(), answerBytes, status, nowNanos - request.receivedNanos());
   }
 
   /** The request gets no answer, because its connection has ended. */
@@ -55,7 +55,7 @@ final class RequestReports {
   }
 
   void onEventSent(Notice notice) {
-    send(Kind.STREAMED, "notification", notice.change().path(), 0, notice.frame().length, "", 0);
+    send(Kind.STREAMED, "notification", List.of(notice.change().path()), 0, notice.frame().length, "", 0);
   }
 
   void onRefused(Refusal.Cause cause) {
@@ -70,6 +70,13 @@ final class RequestReports {
         onRefused(cause.get());
       }
     }
+  }
+
+  /** Only decoding finds the later parts of a multi. */
+  private static List<String> pathsOf(Waiting request) {
+    int opcode = request.operation().opcode();
+    boolean hasParts = opcode == Opcode.MULTI.number() || opcode == Opcode.MULTI_READ.number();
+    return hasParts ? request.pathsOfParts() : List.of(pathOf(request));
   }
 
   /** Of a multi, the first path. Empty if the request has none, or was not decoded. */
@@ -100,11 +107,11 @@ final class RequestReports {
     return new String(body, start, length, StandardCharsets.UTF_8);
   }
 
-  private void send(Kind kind, String operation, String path, long requestBytes, long answerBytes, String status,
+  private void send(Kind kind, String operation, List<String> paths, long requestBytes, long answerBytes, String status,
       long durationNanos) {
     String user = credentials.user() instanceof User.Named(String name) ? name : "";
     long throttledNanos = waitedNanos == 0 ? 0 : Math.clamp(durationNanos - (gateway.nanos() - waitEndedNanos), 0, waitedNanos);
-    gateway.requests.onServed(new ServedRequest(ClientPort.ZOOKEEPER, kind, operation, path, user, address, requestBytes,
+    gateway.requests.onServed(new ServedRequest(ClientPort.ZOOKEEPER, kind, operation, paths, user, address, requestBytes,
         answerBytes, status, durationNanos, throttledNanos));
   }
 }

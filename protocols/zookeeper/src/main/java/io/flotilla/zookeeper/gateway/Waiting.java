@@ -7,6 +7,7 @@ import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.RequestParser;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,6 +45,14 @@ record Waiting(int xid, Run.Operation operation, Kind kind, boolean mayJoinWrite
 
   Request decode() {
     return RequestParser.parse(operation.opcode(), operation.body());
+  }
+
+  /** Empty unless it is a well-formed {@code multi} or {@code multiRead}. */
+  List<String> pathsOfParts() {
+    Request request = decode();
+    List<? extends Request> parts = request instanceof Request.Multi(var writes) ? writes
+        : request instanceof Request.MultiRead(var reads) ? reads : List.of();
+    return parts.stream().map(part -> ((Request.Part) part).path()).toList();
   }
 
   /** The request, if the gateway must look at the connection's watches for it. */

@@ -3,12 +3,15 @@ package io.flotilla.zookeeper.gateway;
 import static io.flotilla.zookeeper.gateway.LocalGateway.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.traffic.RequestMonitor;
 import io.flotilla.traffic.ServedRequest;
+import io.flotilla.traffic.Usage;
 import io.flotilla.zookeeper.gateway.LocalGateway.Client;
 import io.flotilla.zookeeper.wire.Bodies;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.AddWatchRequest;
@@ -118,6 +121,21 @@ class HeldFramesTest {
     assertThat(gateway.served.toString()).doesNotContain("secret");
     assertThat(gateway.served.stream().mapToLong(ServedRequest::responseBytes).sum())
         .isEqualTo(client.frames.stream().mapToLong(frame -> frame.length).sum());
+  }
+
+  @Test
+  void eachPathOfAMultiCountsForItsOwnPrefix() {
+    Client client = gateway.connect();
+    client.call(Opcode.MULTI, Bodies.multi(Stream.of("/a", "/b")
+        .map(path -> new Bodies.Part(Opcode.CREATE, new CreateRequest(path, new byte[1], Bodies.OPEN, 0))).toList()));
+    client.call(Opcode.MULTI_READ, Bodies.multi(Stream.of("/b", "/c")
+        .map(path -> new Bodies.Part(Opcode.GET_DATA, new GetDataRequest(path, false))).toList()));
+    client.call(Opcode.MULTI, new byte[20]);
+    RequestMonitor monitor = new RequestMonitor(Duration.ZERO, () -> 0);
+    gateway.served.forEach(monitor::onServed);
+
+    assertThat(monitor.lastMinute().rows()).filteredOn(row -> row.dimension() == Usage.Dimension.PREFIX)
+        .map(row -> row.name() + " " + row.requests()).containsExactlyInAnyOrder("/a 1", "/b 2", "/c 1");
   }
 
   @Test
