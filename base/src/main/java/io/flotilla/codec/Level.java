@@ -9,6 +9,7 @@ package io.flotilla.codec;
  * to copies of the data folders, the zxid and the ids of objects' versions can be raised. A backup names its cluster, and says whether that
  * has access control. A bucket whose restore has stopped stays closed, and can be deleted.
  * A node reports its deaths during the planning of a job, and a failed job keeps the number of its retries.
+ * etcd's floor keeps its previous values under a quota too.
  */
 public final class Level {
   /** The level of every group until it is raised. */

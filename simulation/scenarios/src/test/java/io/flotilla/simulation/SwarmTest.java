@@ -57,11 +57,12 @@ class SwarmTest {
    *   <li>SWARM8: a late command closed a group that had got its first shard after the restore.
    *   <li>SWARM2: a learner was removed while it received a snapshot, and kept its first files.
    *   <li>SWARM10: two writes were applied with claims, and repeated without them in the other order.
+   *   <li>SWARM27: under a quota, an etcd watcher at the compacted revision got no previous values.
    * </ol>
    */
   private static final Map<String, List<Long>> TELLING_SEEDS =
       Map.of("SWARM2", List.of(200_340L, 300_002L, 440_217L), "SWARM1", List.of(323_767L, 324_181L, 403_467L),
-          "SWARM6", List.of(3_111L), "SWARM8", List.of(22L), "SWARM10", List.of(440_751L));
+          "SWARM6", List.of(3_111L), "SWARM8", List.of(22L), "SWARM10", List.of(440_751L), "SWARM27", List.of(41_688_522L));
 
   @TestFactory
   @Tag("slow")

@@ -11,6 +11,7 @@ final class ChangePage {
 
   private final ChangeReader log;
   private final Versions versions;
+  private final Position swept;
   private final EtcdQuery.ReadChanges query;
   private final PageLimits limits;
   private final List<Change> changes = new ArrayList<>();
@@ -20,6 +21,7 @@ final class ChangePage {
   private ChangePage(KeySpace space, EtcdQuery.ReadChanges query, PageLimits limits) {
     this.log = space.log;
     this.versions = space.versions;
+    this.swept = space.compaction().swept();
     this.query = query;
     this.limits = limits;
   }
@@ -83,11 +85,13 @@ final class ChangePage {
 
   /**
    * Nested transactions can put a key and then delete it. As in etcd, the previous value is that of the earlier
-   * revision.
+   * revision. At the floor, only the log may still lead to it.
    */
   private Optional<Entry> before(long revision, Entry replaced) {
-    return Optional.of(replaced.modRevision() < revision
-        ? replaced
-        : versions.find(replaced.key(), Position.startOf(revision))).filter(Entry::exists);
+    if (replaced.modRevision() < revision) {
+      return Optional.of(replaced);
+    }
+    return replaced.position().isBefore(swept) ? Optional.empty()
+        : log.at(replaced.position()).previous().flatMap(earlier -> before(revision, earlier));
   }
 }

@@ -112,7 +112,7 @@ public final class EtcdMachine implements StateMachine {
     space.use(space.compaction().advancedTo(space.timeMillis()).withoutHoldsEndedAt(space.timeMillis()));
     sweptBytes += space.sweep(maxChanges);
     if (isFloorSweepDue()) {
-      sweptBytes += space.sweepFloor(maxChanges);
+      sweptBytes += space.sweepFloor(maxChanges, level);
     }
   }
 

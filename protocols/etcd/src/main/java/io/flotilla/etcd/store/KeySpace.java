@@ -126,7 +126,7 @@ final class KeySpace {
         change -> changes.size() < maxChanges && changes.add(change));
     long freedBytes = 0;
     for (Change change : changes) {
-      freedBytes += versions.sweep(change);
+      freedBytes += versions.sweep(change, floorSweep.hasUnlistedAt(change.entry().position()));
     }
     usage = usage.without(freedBytes);
     compaction = compaction.withSwept(next);
@@ -138,12 +138,11 @@ final class KeySpace {
   }
 
   /** Continues the {@link FloorSweep}, which must be due, with up to this many changes. Returns the bytes that it has freed. */
-  long sweepFloor(int maxChanges) {
+  long sweepFloor(int maxChanges, int level) {
     Position first = compaction.swept();
     Position afterFloor = Position.after(first.revision());
     boolean hasBegun = first.isBefore(floorSweep.next());
-    if (!hasBegun && hasReplacedLittle(first, afterFloor)) {
-      floorSweep = new FloorSweep(afterFloor, floorSweep.readableFrom());
+    if (!hasBegun && maybeKeepPrevious(first, afterFloor, level)) {
       return 0;
     }
     List<Change> changes = new ArrayList<>();
@@ -155,13 +154,24 @@ final class KeySpace {
     return freedBytes;
   }
 
-  /** Under a quota, nothing is little. Otherwise a user with a small one could delete all keys, and still be unable to write. */
-  private boolean hasReplacedLittle(Position from, Position to) {
+  /**
+   * Ends the {@link FloorSweep} at once if the floor has replaced little. That data must not count for a quota. Otherwise a user with a
+   * small one could delete all keys, and still be unable to write.
+   */
+  private boolean maybeKeepPrevious(Position from, Position to, int level) {
     List<Change> changes = new ArrayList<>();
     Position next = log.visit(from, to, change -> changes.size() < FloorSweep.MAX_KEPT_CHANGES && changes.add(change));
-    long bytes = changes.stream().flatMap(change -> change.previous().stream()).mapToLong(Entry::dataBytes).sum();
-    boolean isMetered = changes.stream().flatMap(change -> change.previous().stream()).anyMatch(versions::isMetered);
-    return next.equals(to) && bytes <= FloorSweep.MAX_KEPT_BYTES && !isMetered;
+    List<Entry> replaced = changes.stream().flatMap(change -> change.previous().stream()).toList();
+    boolean isLittle = next.equals(to) && replaced.stream().mapToLong(Entry::dataBytes).sum() <= FloorSweep.MAX_KEPT_BYTES;
+    boolean isMetered = replaced.stream().anyMatch(versions::isMetered);
+    if (!isLittle || (isMetered && level < FloorSweep.LEVEL_THAT_UNLISTS)) {
+      return false;
+    }
+    if (isMetered) {
+      changes.forEach(versions::unlistPrevious);
+    }
+    floorSweep = new FloorSweep(to, isMetered ? to : floorSweep.readableFrom());
+    return true;
   }
 
   /** Skips the revisions up to this one, and compacts the history at once. */

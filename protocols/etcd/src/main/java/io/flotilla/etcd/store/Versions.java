@@ -248,17 +248,22 @@ final class Versions {
     }
   }
 
-  /** Removes what only a read before this change needs. Returns the bytes of the removed keys and values. */
-  long sweep(Change change) {
+  /**
+   * Removes what only a read before this change needs. Returns the bytes of the removed keys and values.
+   *
+   * @param isUnlisted whether the change has been through {@link #unlistPrevious} or {@link #dropPrevious}
+   */
+  long sweep(Change change, boolean isUnlisted) {
     rows.remove(Rows.log(change.entry().position()));
-    long replacedBytes = change.previous().map(this::remove).orElse(0L);
+    boolean hasOnlyValue = isUnlisted && previousOfEarlierRevision(change).isPresent();
+    long replacedBytes = change.previous().map(hasOnlyValue ? this::removeValue : this::remove).orElse(0L);
     return change.entry().exists() ? replacedBytes : replacedBytes + remove(change.entry());
   }
 
   /** Removes the version of an earlier revision that this change has replaced, but keeps the change. Returns its bytes. */
   long dropPrevious(Change change) {
     Entry entry = change.entry();
-    Optional<Entry> previous = change.previous().filter(replaced -> replaced.modRevision() < entry.modRevision());
+    Optional<Entry> previous = previousOfEarlierRevision(change);
     if (previous.isEmpty()) {
       return 0;
     }
@@ -266,10 +271,27 @@ final class Versions {
     return remove(previous.get());
   }
 
+  /** Removes that version only from the index and the meters. The change still leads to its value. */
+  void unlistPrevious(Change change) {
+    previousOfEarlierRevision(change).ifPresent(this::unlist);
+  }
+
+  private static Optional<Entry> previousOfEarlierRevision(Change change) {
+    return change.previous().filter(replaced -> replaced.modRevision() < change.entry().modRevision());
+  }
+
   private long remove(Entry entry) {
+    unlist(entry);
+    return removeValue(entry);
+  }
+
+  private void unlist(Entry entry) {
     newest.onRemoved(entry);
     rows.remove(Rows.index(entry.key(), entry.position()));
     meter(entry, -meteredBytesOf(entry), 0);
+  }
+
+  private long removeValue(Entry entry) {
     if (entry.version().valueBytes() > 0) {
       rows.remove(Rows.value(entry.position()));
     }

@@ -8,6 +8,8 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.Outcome.Reason;
 import io.flotilla.raft.machine.IndexCache;
 import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.meter.Amount;
+import io.flotilla.raft.machine.meter.MeterCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -184,6 +186,30 @@ class EtcdMachineTest {
     assertThat(page.changes()).hasSize(3).allMatch(change -> !change.entry().exists() && change.previous().isEmpty());
     assertThat(ask(EtcdQuery.Scan.of(KeySpan.ALL, new EtcdQuery.AtPosition(Position.startOf(floor)))))
         .isEqualTo(new Outcome.Refused(Reason.COMPACTED));
+  }
+
+  /** The key b is put and deleted in one revision, as nested transactions allow. */
+  @ParameterizedTest
+  @CsvSource({"7, 0", "8, 2"})
+  void fromLevel8TheFloorKeepsSmallValuesOutsideItsQuota(int level, int previousValues) throws IOException {
+    machine.useLevel(level);
+    apply(new EtcdCommand.ChangeMeters(new MeterCommand.TrackRanges(0, List.of(EtcdMachine.meteredRangeOf(NONE)))));
+    apply(new EtcdCommand.ChangeMeters(new MeterCommand.CountRecords(Long.MAX_VALUE)));
+    put("b", 10, 0);
+    byte[] key = "b".getBytes(UTF_8);
+    List<Operation> both = List.of(new Operation.Put(key, NONE, 0), new Operation.Delete(KeySpan.only(key)));
+    long floor = ((Outcome.Executed) write(new Transaction(List.of(), both, List.of()))).revision();
+    write(new Write.Compact(floor, 0));
+    sweep();
+
+    assertThat(((EtcdReply.Changes) ask(changesFrom(floor, true))).changes().stream().flatMap(change -> change.previous().stream()))
+        .hasSize(previousValues).allMatch(previous -> previous.value().length == 10);
+    assertThat(machine.meters().amountIn(Rows.index(KeySpan.ALL))).as("only the put at the floor").isEqualTo(new Amount(1, 0));
+
+    put("d", 1, 0);
+    write(new Write.Compact(floor + 1, 0));
+    assertThat(sweep().usage()).isEqualTo(new Usage(1, 2, 2));
+    assertThat(machine.meters().amountIn(Rows.index(KeySpan.ALL))).isEqualTo(new Amount(2, 1));
   }
 
   @Test

@@ -34,7 +34,8 @@ public final class EtcdScenarios {
         new Scenario("ET23", "QuietUserBesideAFlood", world -> new AdmissionScenarios(world).quietUserBesideAFlood()),
         new Scenario("ET24", "FloodWithoutAMajority", world -> new AdmissionScenarios(world).floodWithoutAMajority()),
         new Scenario("ET25", "FloodAtAPausedNode", world -> new AdmissionScenarios(world).floodAtAPausedNode()),
-        new Scenario("ET26", "QuotaOfEtcdKeys", QuotaScenario::play));
+        new Scenario("ET26", "QuotaOfEtcdKeys", QuotaScenario::play),
+        new Scenario("ET27", "WatchAtTheFloorUnderAQuota", QuotaScenario::watchAtTheFloor));
   }
 
   public static Scenario swarm() {

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.etcd;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.Usage;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.simulation.scenario.QuotaCalls;
 import io.flotilla.simulation.world.Node;
@@ -44,5 +45,29 @@ final class QuotaScenario {
     quotas.expectUse(SCOPE, 0, 0);
     story.put(node, KEY);
     story.kv.checkRefusedWrites();
+  }
+
+  /** The versions that the floor has replaced leave the quota at the compaction, and not again when they are swept. */
+  static void watchAtTheFloor(World world) {
+    world.quotas().turnOn();
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.follower();
+    QuotaCalls quotas = new QuotaCalls(world, story.cluster, node.id());
+    quotas.limitBytes(SCOPE, 1_000);
+    quotas.awaitCount(SCOPE);
+    story.put(node, KEY, "b");
+    story.expectSuccess(story.kv.delete(node, KvClient.ALL));
+    story.compactAll();
+    quotas.expectUse(SCOPE, 0, 0);
+
+    WatchClient client = new WatchClient(story, node, false);
+    client.watch(KvClient.ALL, story.model.revision(), false);
+    client.expectAllEvents();
+
+    story.put(node, "b");
+    story.compactAll();
+    quotas.expectUse(SCOPE, 0, 0);
+    Usage usage = story.state().usage();
+    require(usage.storedBytes() == "b".length() + "v3".length(), "Swept history", "the sweep has left %s", usage);
   }
 }
