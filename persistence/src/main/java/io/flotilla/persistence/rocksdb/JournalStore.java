@@ -32,6 +32,9 @@ final class JournalStore {
     static final RecordCodec<Deletion> CODEC = RecordCodec.of(Deletion.class);
   }
 
+  /** More events are deleted as a range. A range tombstone is small, but slows down the reads of all persistence ids. */
+  private static final int MAX_SINGLE_DELETIONS = 512;
+
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
   private final RocksTier stored;
@@ -70,8 +73,9 @@ final class JournalStore {
 
   /** The highest sequence number ever used, even if its event was deleted; 0 if there is none. */
   long highestSequenceNr(String persistenceId) {
-    long last = segments.lastSequenceNr(persistenceId).orElseGet(() -> stored.lastSequenceNr(persistenceId));
-    return Math.max(last, stored.deletion(persistenceId).highestSequenceNr);
+    Deletion deletion = stored.deletion(persistenceId);
+    long last = segments.lastSequenceNr(persistenceId).orElseGet(() -> stored.floorOf(persistenceId, deletion));
+    return Math.max(last, deletion.highestSequenceNr);
   }
 
   /** Completed once all earlier writes are done. {@link #highestSequenceNr} then includes them. */
@@ -114,20 +118,32 @@ final class JournalStore {
   /** Returns up to which number the events are then deleted. */
   private long delete(String persistenceId, long toSequenceNr, WriteBatch batch) throws RocksDBException {
     Deletion before = stored.deletion(persistenceId);
-    long highest = highestSequenceNr(persistenceId);
+    long lastStored = stored.floorOf(persistenceId, before);
+    long highest = Math.max(segments.lastSequenceNr(persistenceId).orElse(lastStored), before.highestSequenceNr);
     long upTo = Math.min(toSequenceNr, highest);
     if (upTo <= before.upToSequenceNr) {
       return before.upToSequenceNr;
     }
     deletions.incrementAndGet();
-    if (stored.lastSequenceNr(persistenceId) > before.upToSequenceNr) {
+    if (lastStored > before.upToSequenceNr) {
       deletionsInDatabase.incrementAndGet();
-      // Ranges do not overlap. So RocksDB can drop a tombstone as soon as the events that it covers are gone.
-      batch.deleteRange(KeyLayout.event(persistenceId, before.upToSequenceNr + 1), KeyLayout.event(persistenceId, upTo + 1));
+      deleteEvents(persistenceId, before.upToSequenceNr + 1, Math.min(upTo, lastStored), batch);
     }
     byte[] key = KeyLayout.deletion(persistenceId);
     batch.put(key, Checksum.add(key, Deletion.CODEC.encode(new Deletion(highest, upTo))));
     return upTo;
+  }
+
+  /** Ranges do not overlap. So RocksDB can drop a tombstone as soon as the events that it covers are gone. */
+  private static void deleteEvents(String persistenceId, long first, long last, WriteBatch batch) throws RocksDBException {
+    // A scan passes range tombstones even beyond its bounds, until it finds another key. So the last event always gets its own tombstone.
+    long firstSingle = last - first < MAX_SINGLE_DELETIONS ? first : last;
+    if (first < firstSingle) {
+      batch.deleteRange(KeyLayout.event(persistenceId, first), KeyLayout.event(persistenceId, firstSingle));
+    }
+    for (long sequenceNr = last; sequenceNr >= firstSingle; sequenceNr--) {
+      batch.delete(KeyLayout.event(persistenceId, sequenceNr));
+    }
   }
 
   /** A replay in progress. It remembers the last event, so that it can locate damage that RocksDB itself finds. */
@@ -146,9 +162,9 @@ final class JournalStore {
     void run(long fromSequenceNr, long toSequenceNr) {
       lastVisited = fromSequenceNr - 1;
       try {
-        database.scan(
-            KeyLayout.event(persistenceId, Math.max(0, fromSequenceNr)), KeyLayout.event(persistenceId, toSequenceNr),
-            this::visit);
+        // Otherwise the scan would pass the tombstone of each event that the id has ever deleted.
+        long first = Math.max(fromSequenceNr, stored.deletion(persistenceId).upToSequenceNr + 1);
+        database.scan(KeyLayout.event(persistenceId, first), KeyLayout.event(persistenceId, toSequenceNr), this::visit);
       } catch (CorruptedDataException e) {
         throw new CorruptedDataException(
             "Replay of %s stopped after sequence number %d. %s".formatted(persistenceId, lastVisited, e.getMessage()),

@@ -17,7 +17,7 @@ import org.rocksdb.WALRecoveryMode;
 import org.slf4j.LoggerFactory;
 
 /**
- * RocksDB's options, for a node with a small heap that writes events once, deletes them in ranges, and reads them during recovery. This class
+ * RocksDB's options, for a node with a small heap that writes events once, deletes the oldest, and reads them during recovery. This class
  * owns the options' native memory.
  */
 final class RocksOptions implements AutoCloseable {
@@ -33,7 +33,9 @@ final class RocksOptions implements AutoCloseable {
   private static final long BLOCK_CACHE_BYTES = 8 << 20;
 
   static final int MAX_OPEN_FILES = 256;
-  private static final long SCAN_READAHEAD_BYTES = 256 << 10;
+
+  /** The first read after a range deletion sorts all range tombstones of the memtable again. So the memtable is flushed at this many. */
+  private static final int MAX_RANGE_DELETIONS = 256;
 
   private final List<AbstractNativeReference> owned = new ArrayList<>();
   private final DBOptions database;
@@ -63,6 +65,7 @@ final class RocksOptions implements AutoCloseable {
     records = own(new ColumnFamilyOptions())
         .setWriteBufferSize(settings.memtableBytes())
         .setMaxWriteBufferNumber(MEMTABLES)
+        .setMemtableMaxRangeDeletions(MAX_RANGE_DELETIONS)
         .setTargetFileSizeBase(TABLE_FILE_BYTES)
         .setMaxBytesForLevelBase(LEVEL_1_BYTES)
         .setCompressionType(CompressionType.NO_COMPRESSION)
@@ -87,9 +90,9 @@ final class RocksOptions implements AutoCloseable {
     return content;
   }
 
-  /** The caller must close the result. */
+  /** RocksDB reads ahead by itself once a scan is long. A fixed size would make each short scan read that much. Close the result. */
   static ReadOptions newScan() {
-    return new ReadOptions().setReadaheadSize(SCAN_READAHEAD_BYTES).setFillCache(false);
+    return new ReadOptions().setFillCache(false);
   }
 
   ReadOptions contentReads() {

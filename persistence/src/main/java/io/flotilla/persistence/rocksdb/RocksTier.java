@@ -5,7 +5,6 @@ import io.flotilla.persistence.segment.EventWrite;
 import io.flotilla.persistence.segment.LowerTier;
 import io.flotilla.persistence.segment.SegmentList;
 import io.flotilla.persistence.segment.SerializedEvent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +24,7 @@ record RocksTier(RocksDatabase database) implements LowerTier {
 
   @Override
   public long floorOf(String persistenceId) {
-    return Math.max(lastSequenceNr(persistenceId), deletion(persistenceId).upToSequenceNr());
+    return floorOf(persistenceId, deletion(persistenceId));
   }
 
   @Override
@@ -40,14 +39,14 @@ record RocksTier(RocksDatabase database) implements LowerTier {
     });
   }
 
-  /** That of the id's last event in the database; 0 if it has none. */
-  long lastSequenceNr(String persistenceId) {
-    List<Long> last = new ArrayList<>(1);
-    database.scanBackwards(KeyLayout.event(persistenceId, 0), KeyLayout.event(persistenceId, Long.MAX_VALUE), (key, _) -> {
-      last.add(KeyLayout.sequenceNr(key));
+  /** The number of the id's last event in the database, or else of its last deleted one. The scan avoids the tombstones of the deleted ones. */
+  long floorOf(String persistenceId, Deletion deletion) {
+    long[] floor = {deletion.upToSequenceNr()};
+    database.scanBackwards(KeyLayout.event(persistenceId, floor[0] + 1), KeyLayout.event(persistenceId, Long.MAX_VALUE), (key, _) -> {
+      floor[0] = KeyLayout.sequenceNr(key);
       return false;
     });
-    return last.isEmpty() ? 0 : last.getFirst();
+    return floor[0];
   }
 
   Deletion deletion(String persistenceId) {

@@ -1,6 +1,7 @@
 package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.persistence.rocksdb.JournalStore.Deletion;
 import io.flotilla.persistence.segment.EventWrite;
 import io.flotilla.persistence.segment.LowerTier;
 import io.flotilla.persistence.segment.SegmentList;
@@ -29,7 +30,8 @@ final class SalvagedTier implements LowerTier {
 
   @Override
   public long floorOf(String persistenceId) {
-    return Math.max(readOr(() -> tier.lastSequenceNr(persistenceId), 0L), readOr(() -> tier.deletion(persistenceId).upToSequenceNr(), 0L));
+    Deletion deletion = readOr(() -> tier.deletion(persistenceId), Deletion.NONE);
+    return readOr(() -> tier.floorOf(persistenceId, deletion), deletion.upToSequenceNr());
   }
 
   private <T> T readOr(Supplier<T> read, T absent) {

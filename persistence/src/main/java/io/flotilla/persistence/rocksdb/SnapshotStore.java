@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ final class SnapshotStore implements SnapshotArchive {
   private final SnapshotFolders files;
   private final Path folder;
   private final AtomicLong lastContentId;
+  private final SnapshotFloors floors = new SnapshotFloors();
 
   /** Creates the store, and removes the content of saves that a crash has interrupted. */
   SnapshotStore(RocksDatabase database, DiskReserve reserve, GroupSyncWriter writer, SnapshotFolders files) {
@@ -89,12 +91,11 @@ final class SnapshotStore implements SnapshotArchive {
   private CompletableFuture<Void> publish(Save save, SnapshotManifest manifest, ContentWriter written, int keep) {
     byte[] smallKey = KeyLayout.smallContent(manifest.contentId());
     Optional<byte[]> small = manifest.isIngested() ? Optional.empty() : Optional.of(written.single(smallKey));
-    List<Entry> replaced = new ArrayList<>();
+    Removal replaced = new Removal(save.persistenceId);
     return changing(batch -> {
-      for (Entry entry : supersededBy(save, keep)) {
-        replaced.add(entry);
-        delete(save.persistenceId, entry, batch);
-      }
+      // It replaces the snapshot with the same sequence number, and the older ones beyond the number to keep.
+      replaced.addTo(batch, keep > 0 ? 0 : save.sequenceNr, save.sequenceNr,
+          (entry, keptCount) -> entry.sequenceNr == save.sequenceNr || keptCount >= keep - 1);
       byte[] key = KeyLayout.manifest(save.persistenceId, save.sequenceNr);
       batch.put(key, Checksum.add(key, SnapshotManifest.CODEC.encode(manifest)));
       if (small.isPresent()) {
@@ -104,16 +105,10 @@ final class SnapshotStore implements SnapshotArchive {
         byte[] metadataKey = KeyLayout.snapshotMetadata(save.persistenceId, save.sequenceNr);
         batch.put(metadataKey, Checksum.add(metadataKey, save.metadata.get()));
       }
-    }).thenRun(() -> dropContents(replaced));
-  }
-
-  /** The snapshot with the same sequence number, and the older ones beyond the number to keep. */
-  private List<Entry> supersededBy(Save save, int keep) {
-    List<Entry> superseded = new ArrayList<>(entries(save.persistenceId, save.sequenceNr, save.sequenceNr));
-    if (keep > 0 && save.sequenceNr > 0) {
-      entries(save.persistenceId, 0, save.sequenceNr - 1).stream().skip(keep - 1L).forEach(superseded::add);
-    }
-    return superseded;
+    }, () -> {
+      replaced.onWritten();
+      floors.onSaved(save.persistenceId, save.sequenceNr);
+    }).thenRun(replaced::dropContents);
   }
 
   /** The metadata that was saved with a snapshot. */
@@ -124,10 +119,14 @@ final class SnapshotStore implements SnapshotArchive {
 
   /** The newest snapshot in a range of sequence numbers that passes the test. */
   Optional<Saved> newest(String persistenceId, long minSequenceNr, long maxSequenceNr, Predicate<SnapshotManifest> test) {
-    return entries(persistenceId, minSequenceNr, maxSequenceNr).stream()
-        .filter(entry -> test.test(entry.manifest))
-        .findFirst()
-        .map(entry -> saved(persistenceId, entry));
+    List<Entry> found = new ArrayList<>(1);
+    visit(persistenceId, minSequenceNr, maxSequenceNr, entry -> {
+      if (test.test(entry.manifest)) {
+        found.add(entry);
+      }
+      return found.isEmpty();
+    });
+    return found.stream().findFirst().map(entry -> saved(persistenceId, entry));
   }
 
   @Override
@@ -139,45 +138,18 @@ final class SnapshotStore implements SnapshotArchive {
   /** Deletes the snapshots in a range of sequence numbers that pass the test. */
   CompletableFuture<Void> delete(
       String persistenceId, long minSequenceNr, long maxSequenceNr, Predicate<SnapshotManifest> test) {
-    List<Entry> deleted = new ArrayList<>();
-    return changing(batch -> {
-      for (Entry entry : entries(persistenceId, minSequenceNr, maxSequenceNr)) {
-        if (test.test(entry.manifest)) {
-          deleted.add(entry);
-          delete(persistenceId, entry, batch);
-        }
-      }
-    }).thenRun(() -> dropContents(deleted));
+    Removal removal = new Removal(persistenceId);
+    return changing(batch -> removal.addTo(batch, minSequenceNr, maxSequenceNr, (entry, _) -> test.test(entry.manifest)),
+        removal::onWritten).thenRun(removal::dropContents);
   }
 
-  private static void delete(String persistenceId, Entry entry, WriteBatch batch) throws RocksDBException {
-    batch.delete(KeyLayout.manifest(persistenceId, entry.sequenceNr));
-    batch.delete(KeyLayout.snapshotMetadata(persistenceId, entry.sequenceNr));
-    if (!entry.manifest.isIngested()) {
-      batch.delete(KeyLayout.smallContent(entry.manifest.contentId()));
-    }
-  }
-
-  /** Drops content. Must be called only after the manifests are deleted. */
-  private void dropContents(List<Entry> entries) {
-    for (Entry entry : entries) {
-      files.drop(entry.manifest.contentId());
-      if (entry.manifest.isIngested()) {
-        database.dropContent(entry.manifest.contentId());
-      }
-    }
-  }
-
-  /** Newest first. */
-  private List<Entry> entries(String persistenceId, long minSequenceNr, long maxSequenceNr) {
-    List<Entry> entries = new ArrayList<>();
-    byte[] first = KeyLayout.manifest(persistenceId, Math.max(0, minSequenceNr));
+  /** Visits the newest first, until the visitor returns false. */
+  private void visit(String persistenceId, long minSequenceNr, long maxSequenceNr, Predicate<Entry> visitor) {
+    byte[] first = KeyLayout.manifest(persistenceId, Math.max(floors.of(persistenceId), minSequenceNr));
     database.scanBackwards(first, KeyLayout.manifest(persistenceId, maxSequenceNr), (key, value) -> {
       long sequenceNr = KeyLayout.sequenceNr(key);
-      entries.add(new Entry(sequenceNr, Checksum.decode(place(persistenceId, sequenceNr), key, value, SnapshotManifest.CODEC)));
-      return true;
+      return visitor.test(new Entry(sequenceNr, Checksum.decode(place(persistenceId, sequenceNr), key, value, SnapshotManifest.CODEC)));
     });
-    return entries;
   }
 
   private Saved saved(String persistenceId, Entry entry) {
@@ -195,8 +167,58 @@ final class SnapshotStore implements SnapshotArchive {
     void addTo(WriteBatch batch) throws RocksDBException;
   }
 
+  /** Deletes some of one persistence id's snapshots in a range. */
+  private final class Removal {
+    private final String persistenceId;
+    private final List<Entry> deleted = new ArrayList<>();
+    private int keptCount;
+    /** Once the batch is written, the range has no snapshot from {@code emptyFrom} on and before {@code emptyBefore}. */
+    private long emptyFrom;
+    private long emptyBefore;
+
+    Removal(String persistenceId) {
+      this.persistenceId = persistenceId;
+    }
+
+    /** {@code isDeleted} gets the newest snapshot first, each with the number of those that are kept so far. */
+    void addTo(WriteBatch batch, long minSequenceNr, long maxSequenceNr, BiPredicate<Entry, Integer> isDeleted) throws RocksDBException {
+      emptyFrom = minSequenceNr;
+      emptyBefore = maxSequenceNr;
+      visit(persistenceId, minSequenceNr, maxSequenceNr, entry -> {
+        if (isDeleted.test(entry, keptCount)) {
+          deleted.add(entry);
+        } else {
+          keptCount++;
+          emptyBefore = entry.sequenceNr;
+        }
+        return true;
+      });
+      for (Entry entry : deleted) {
+        batch.delete(KeyLayout.manifest(persistenceId, entry.sequenceNr));
+        batch.delete(KeyLayout.snapshotMetadata(persistenceId, entry.sequenceNr));
+        if (!entry.manifest.isIngested()) {
+          batch.delete(KeyLayout.smallContent(entry.manifest.contentId()));
+        }
+      }
+    }
+
+    void onWritten() {
+      floors.onEmptied(persistenceId, emptyFrom, emptyBefore);
+    }
+
+    /** Must be called only after the manifests are deleted. */
+    void dropContents() {
+      for (Entry entry : deleted) {
+        files.drop(entry.manifest.contentId());
+        if (entry.manifest.isIngested()) {
+          database.dropContent(entry.manifest.contentId());
+        }
+      }
+    }
+  }
+
   /** Submits a change that reads the results of earlier ones. */
-  private CompletableFuture<Void> changing(Change change) {
+  private CompletableFuture<Void> changing(Change change, Runnable afterWrite) {
     return writer.submit(new Operation() {
       @Override
       public void addTo(WriteBatch batch) throws RocksDBException {
@@ -206,6 +228,11 @@ final class SnapshotStore implements SnapshotArchive {
       @Override
       public boolean readsDatabase() {
         return true;
+      }
+
+      @Override
+      public void onWritten() {
+        afterWrite.run();
       }
     });
   }
