@@ -22,7 +22,7 @@
     <!-- The manual of 1.5.0 tells applications to use exactly this version. Pekko 2 is not binary compatible with it. -->
     <pekko.version>1.7.0</pekko.version>
     <kryo.version>5.7.1</kryo.version>
-    <!-- Released versions, with RocksDB 10.10, must read its files until an upgrade is finished. RollingUpgradeTest checks that. -->
+    <!-- The last release must read its files until an upgrade is finished. RocksFormatTest and SnapshotsOfLastReleaseTest check that. -->
     <rocksdb.version>11.14.0</rocksdb.version>
     <jackson.version>3.3.1</jackson.version>
     <!-- Only libraries of the tests use Jackson 2. -->

@@ -20,7 +20,6 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,13 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /** On a real disk that is full, each service accepts writes again once its own client has deleted data. */
 @Tag("slow")
@@ -56,10 +50,6 @@ class FullDiskTest {
   private static final ByteSequence PREFIX = ByteSequence.from(Numbered.PREFIX, UTF_8);
   private static final String DISKS_FULL = "are full";
   private static final String SPACE_EXCEEDED = "database space exceeded";
-
-  static {
-    System.setProperty("aws.disableEc2Metadata", "true");
-  }
 
   @TempDir
   static Path folder;
@@ -204,7 +194,7 @@ class FullDiskTest {
 
   @Test
   void objects() throws Exception {
-    try (S3Client client = s3Client()) {
+    try (S3Client client = S3Clients.ofWriter(node, s3Port)) {
       Await.value("a bucket", () -> Optional.of(client.createBucket(bucket -> bucket.bucket("photos"))));
       fillDeleteAndWrite(LARGE,
           (name, value) -> client.putObject(put -> put.bucket("photos").key(name), RequestBody.fromBytes(value)),
@@ -302,15 +292,6 @@ class FullDiskTest {
   private static long deleteInEtcd() throws Exception {
     return etcd.getKVClient().delete(PREFIX, DeleteOption.builder().isPrefix(true).build())
         .get().getHeader().getRevision();
-  }
-
-  private static S3Client s3Client() throws Exception {
-    node.send("PUT", "/v1/access/writer", "{\"write\":[\"s3://\"]}");
-    JsonNode key = new ObjectMapper().readTree(node.send("POST", "/v1/access/writer/s3-keys", "{}").body());
-    return S3Client.builder().endpointOverride(URI.create(urlOf(s3Port))).forcePathStyle(true).region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(
-            AwsBasicCredentials.create(key.path("id").asString(), key.path("secret").asString())))
-        .build();
   }
 
   private static String urlOf(int port) {

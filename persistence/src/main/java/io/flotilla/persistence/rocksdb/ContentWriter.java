@@ -29,9 +29,6 @@ final class ContentWriter extends OutputStream {
   private final long contentId;
   private final byte[] chunk = new byte[CHUNK_BYTES];
   private final List<Path> files = new ArrayList<>();
-  private final EnvOptions environment = new EnvOptions();
-  /** The default, Snappy, takes several times as long. */
-  private final Options options = new Options().setCompressionType(CompressionType.LZ4_COMPRESSION);
   private Optional<SstFileWriter> file = Optional.empty();
   private int chunkLength;
   private int chunks;
@@ -84,8 +81,6 @@ final class ContentWriter extends OutputStream {
   @Override
   public void close() throws IOException {
     file.ifPresent(SstFileWriter::close);
-    options.close();
-    environment.close();
     for (Path path : files) {
       Files.deleteIfExists(path);
     }
@@ -111,10 +106,13 @@ final class ContentWriter extends OutputStream {
   private SstFileWriter openFile() throws RocksDBException {
     Path path = folder.resolve("content-%d-%d.sst".formatted(contentId, files.size()));
     files.add(path);
-    SstFileWriter opened = new SstFileWriter(environment, options);
-    file = Optional.of(opened);
-    opened.open(path.toString());
-    return opened;
+    // The writer copies the options. Snappy would take several times as long as LZ4.
+    try (EnvOptions environment = new EnvOptions();
+        Options options = RocksFormat.newOptions(CompressionType.LZ4_COMPRESSION, RocksFormat.newTables().setNoBlockCache(true))) {
+      file = Optional.of(new SstFileWriter(environment, options));
+    }
+    file.get().open(path.toString());
+    return file.get();
   }
 
   private void finishFile() throws IOException {

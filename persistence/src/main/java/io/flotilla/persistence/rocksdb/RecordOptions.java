@@ -51,7 +51,7 @@ final class RecordOptions implements AutoCloseable {
     // All databases of a process share these threads. One more of each kind is for the journal, whose writes would stall.
     Env.getDefault().incBackgroundThreadsIfNeeded(compactions + 1, Priority.LOW)
         .incBackgroundThreadsIfNeeded(FLUSHES + 1, Priority.HIGH);
-    Options options = new Options();
+    Options options = RocksFormat.newOptions(CompressionType.LZ4_COMPRESSION, tables(cacheBytes));
     database = options
         .setParanoidChecks(true)
         .setMaxOpenFiles(MIN_OPEN_FILES)
@@ -68,15 +68,13 @@ final class RecordOptions implements AutoCloseable {
         .setWriteBufferSize(MEMTABLE_BYTES)
         .setTargetFileSizeBase(TABLE_FILE_BYTES)
         .setMaxBytesForLevelBase(LEVEL_1_BYTES)
-        .setMaxCompactionBytes(COMPACTION_BYTES)
-        .setCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setTableFormatConfig(tables(cacheBytes));
+        .setMaxCompactionBytes(COMPACTION_BYTES);
     owned.add(options);
     writes = own(new WriteOptions()).setDisableWAL(true); // The Raft log is the only log.
   }
 
   private BlockBasedTableConfig tables(long cacheBytes) {
-    return new BlockBasedTableConfig()
+    return RocksFormat.newTables()
         .setBlockCache(own(new LRUCache(cacheBytes, AUTOMATIC_SHARDS, false, INDEX_SHARE)))
         .setBlockSize(BLOCK_BYTES)
         .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY)))

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.rocksdb.AbstractNativeReference;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
@@ -46,7 +45,7 @@ final class RocksOptions implements AutoCloseable {
   RocksOptions(PersistenceSettings settings) {
     LRUCache cache = own(new LRUCache(BLOCK_CACHE_BYTES));
     Logger logger = own(new Slf4jLogger());
-    database = own(new DBOptions())
+    database = own(RocksFormat.newDatabase())
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
         .setParanoidChecks(true)
@@ -62,19 +61,15 @@ final class RocksOptions implements AutoCloseable {
         // There is only one writer at a time, so spinning for others would waste CPU time.
         .setEnableWriteThreadAdaptiveYield(false)
         .setLogger(logger);
-    records = own(new ColumnFamilyOptions())
+    records = own(RocksFormat.newFamily(CompressionType.NO_COMPRESSION, RocksFormat.newTables().setBlockCache(cache)))
         .setWriteBufferSize(settings.memtableBytes())
         .setMaxWriteBufferNumber(MEMTABLES)
         .setMemtableMaxRangeDeletions(MAX_RANGE_DELETIONS)
         .setTargetFileSizeBase(TABLE_FILE_BYTES)
-        .setMaxBytesForLevelBase(LEVEL_1_BYTES)
-        .setCompressionType(CompressionType.NO_COMPRESSION)
-        .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
+        .setMaxBytesForLevelBase(LEVEL_1_BYTES);
     BlobFiles.configure(records, settings.memtableBytes());
-    content = own(new ColumnFamilyOptions())
-        .setWriteBufferSize(1 << 20) // never used, because content is added as finished files
-        .setCompressionType(CompressionType.NO_COMPRESSION)
-        .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
+    content = own(RocksFormat.newFamily(CompressionType.NO_COMPRESSION, RocksFormat.newTables().setBlockCache(cache)))
+        .setWriteBufferSize(1 << 20); // never used, because content is added as finished files
     contentReads = own(new ReadOptions()).setFillCache(false);
   }
 
