@@ -159,7 +159,8 @@ class AdministrationTest {
   void aNodeThatLostItsDatabaseIsRepaired() throws IOException {
     try (Traffic traffic = Traffic.start("lost-data", cluster::urls)) {
       cluster.kill("n2");
-      deleteDatabase("n2");
+      deleteFolder("n2", "rocksdb");
+      deleteFolder("n2", "journal");
       cluster.restart("n2");
       Await.until("n2 reports how to repair it", () -> cluster.get("n2", "/readyz").body().contains("flotilla nodes repair n2"));
       cluster.complete("n1", "POST", "/v1/nodes/n2/repair", "");
@@ -172,8 +173,8 @@ class AdministrationTest {
     }
   }
 
-  private void deleteDatabase(String id) throws IOException {
-    try (Stream<Path> files = Files.walk(cluster.folder().resolve(id).resolve("rocksdb"))) {
+  private void deleteFolder(String id, String name) throws IOException {
+    try (Stream<Path> files = Files.walk(cluster.folder().resolve(id).resolve(name))) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }

@@ -35,8 +35,7 @@ final class DatabaseCheck {
    */
   static void verify(Path directory, RocksOptions options, BiConsumer<RocksDB, List<ColumnFamilyHandle>> more)
       throws IOException, RocksDBException {
-    if (!Files.exists(directory.resolve(CURRENT))) {
-      checkEmpty(directory);
+    if (isNew(directory)) {
       return;
     }
     LogFileCheck.verify(directory);
@@ -58,13 +57,20 @@ final class DatabaseCheck {
     }
   }
 
-  /** Without the file CURRENT, RocksDB would treat the folder as new and delete its content. */
-  private static void checkEmpty(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      if (files.anyMatch(DatabaseCheck::showsData)) {
-        throw new CorruptedDataException("The database " + directory + " has lost its file " + CURRENT);
-      }
+  /**
+   * Whether the folder has no database yet.
+   *
+   * @throws CorruptedDataException only the file CURRENT is missing. RocksDB would treat the folder as new, and delete its content
+   */
+  static boolean isNew(Path directory) {
+    if (Files.exists(directory.resolve(CURRENT))) {
+      return false;
     }
+    String[] names = directory.toFile().list();
+    if (names != null && Stream.of(names).map(directory::resolve).anyMatch(DatabaseCheck::showsData)) {
+      throw new CorruptedDataException("The database " + directory + " has lost its file " + CURRENT);
+    }
+    return true;
   }
 
   private static boolean showsData(Path file) {

@@ -16,6 +16,9 @@ record JournalFiles(RocksDatabase database, SegmentFolder folder, SegmentLog seg
     // Without syncs, a direct write would wait for the disk for nothing.
     SegmentFolder folder = new SegmentFolder(settings.directory(), wantsDirectIo && settings.fsync());
     List<SegmentScan> scans = new ArrayList<>(1);
+    if (DatabaseCheck.isNew(RocksDatabase.folderIn(settings.directory()))) {
+      SegmentScan.withoutDatabase(folder).throwIfDamaged();
+    }
     RocksDatabase database = RocksDatabase.open(settings, unchanged -> {
       scans.add(SegmentScan.of(folder, new RocksTier(unchanged)));
       scans.getFirst().throwIfDamaged();

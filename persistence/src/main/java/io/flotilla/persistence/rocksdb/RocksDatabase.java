@@ -103,7 +103,7 @@ final class RocksDatabase implements AutoCloseable {
 
   private static RocksDatabase open(PersistenceSettings settings, Access access, Consumer<RocksDatabase> check) {
     boolean readOnly = access != Access.WRITE;
-    Path directory = settings.directory().resolve("rocksdb");
+    Path directory = folderIn(settings.directory());
     NativeLibrary.load(settings.directory());
     RocksOptions options = new RocksOptions(settings);
     boolean opened = false;
@@ -137,6 +137,10 @@ final class RocksDatabase implements AutoCloseable {
         options.close();
       }
     }
+  }
+
+  static Path folderIn(Path dataFolder) {
+    return dataFolder.resolve("rocksdb");
   }
 
   Path directory() {

@@ -36,8 +36,12 @@ public final class StoppedDatabase implements AutoCloseable {
 
   private StoppedDatabase(RocksDatabase database, Serialization serialization, Optional<String> damage) {
     SalvagedTier lower = new SalvagedTier(database);
+    SegmentFolder folder = new SegmentFolder(database.directory().getParent(), false);
     try {
-      this.segments = SegmentScan.of(new SegmentFolder(database.directory().getParent(), false), lower);
+      SegmentScan listed = SegmentScan.of(folder, lower);
+      this.damage = damage.or(lower::damage).or(listed::damage);
+      // A damaged write-ahead log ends early, so even a list that can be read may be an older one.
+      this.segments = damage.isPresent() || listed.hasUnlistedEvents() ? SegmentScan.ofAllFiles(folder, lower) : listed;
     } catch (RuntimeException failure) {
       database.close();
       throw failure;
@@ -45,12 +49,11 @@ public final class StoppedDatabase implements AutoCloseable {
     this.database = database;
     this.records = new RocksRecords(database.directory(), CACHE_BYTES, DiskReserve.none(database.directory()));
     this.serialization = serialization;
-    this.damage = damage.or(lower::damage).or(segments::damage);
   }
 
   /** Verifies all checksums of the database in a node's data folder, and opens it. */
   public static StoppedDatabase open(Path dataFolder, Serialization serialization) {
-    Path current = dataFolder.resolve("rocksdb").resolve("CURRENT");
+    Path current = RocksDatabase.folderIn(dataFolder).resolve("CURRENT");
     if (Files.notExists(current)) {
       throw new CorruptedDataException("The file %s is missing".formatted(current));
     }

@@ -20,7 +20,7 @@ final class EventIndex {
   record Section(String persistenceId, long floor, List<Stretch> stretches) {}
 
   private static final class History {
-    final Stretches stretches = new Stretches();
+    Stretches stretches = new Stretches();
     long floor;
 
     History(long floor) {
@@ -54,6 +54,11 @@ final class EventIndex {
     history.stretches.add(frame);
     size += history.stretches.size();
     frame.segment().liveBytes += frame.ownBytes();
+  }
+
+  /** Call this after segments were added in any order. */
+  synchronized void sort() {
+    histories.values().forEach(history -> history.stretches = history.stretches.sorted());
   }
 
   /** The events up to this number have been deleted, or have moved to the lower tier. */

@@ -13,6 +13,14 @@ enum Finding {
   MISSING_PREDECESSOR(Verdict.REFUSE, "the frame at byte %d follows an event that is neither stored nor deleted"),
   /** The database is an older copy. The segments that it does not list would be deleted. */
   MARK_OF_UNLISTED_SEGMENT(Verdict.REFUSE, "the folder has later segments than the database lists"),
+  /** An empty database would hide all data, and its segments would replace these. */
+  SEGMENT_WITHOUT_DATABASE(Verdict.REFUSE) {
+    @Override
+    String describe(String place, long offset) {
+      return ("The log has the file %s, but its database in rocksdb/ is missing. If that disk is not mounted, mount it. If the database is lost, "
+          + "move all files out of journal/, start the node, and repair it with 'flotilla nodes repair'").formatted(place);
+    }
+  },
 
   /** Zeros, half a frame, or an earlier use of the file. The segment is sealed before it. */
   BYTES_AFTER_LAST_FRAME(Verdict.IGNORE),
@@ -34,12 +42,12 @@ enum Finding {
     this.text = text;
   }
 
-  /** Only a refusal needs a text. */
+  /** Only damage needs a text. */
   Finding(Verdict verdict) {
     this(verdict, "");
   }
 
-  String describe(long offset) {
-    return text.replace("%d", Long.toString(offset));
+  String describe(String place, long offset) {
+    return "Corrupted data in %s: %s".formatted(place, text.replace("%d", Long.toString(offset)));
   }
 }

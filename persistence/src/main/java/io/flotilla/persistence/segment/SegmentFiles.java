@@ -51,9 +51,6 @@ public interface SegmentFiles {
   /** Does not sync. A failure is only logged, because an older mark is still true. */
   void writeMark(byte[] mark);
 
-  /** Moves all segments and the mark out of the way, without deleting them. */
-  void setAside() throws IOException;
-
   /** Closes the mark's file. */
   void close();
 }

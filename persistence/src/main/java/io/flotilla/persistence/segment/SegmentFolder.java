@@ -39,9 +39,13 @@ public final class SegmentFolder implements SegmentFiles {
   private boolean hasWarned;
 
   public SegmentFolder(Path dataFolder, boolean wantsDirectIo) {
-    this.folder = dataFolder.resolve("journal");
+    this.folder = folderIn(dataFolder);
     this.markFile = folder.resolve("WRITTEN");
     this.wantsDirectIo = wantsDirectIo;
+  }
+
+  public static Path folderIn(Path dataFolder) {
+    return dataFolder.resolve("journal");
   }
 
   @Override
@@ -184,19 +188,6 @@ public final class SegmentFolder implements SegmentFiles {
     } catch (IOException failure) {
       warn(failure);
     }
-  }
-
-  @Override
-  public void setAside() throws IOException {
-    List<Path> left = Stream.concat(numbers().stream().map(this::pathOf), Stream.of(markFile)).filter(Files::isRegularFile).toList();
-    if (left.isEmpty()) {
-      return;
-    }
-    Path aside = Files.createTempDirectory(folder, "of-another-database-");
-    for (Path file : left) {
-      DurableFiles.rename(file, aside.resolve(file.getFileName()));
-    }
-    LOG.warn("The database lists none of the segments in {}. They are now in {}. Delete that folder unless the former database returns", folder, aside);
   }
 
   @Override

@@ -75,18 +75,12 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
         scan.files.delete(number);
       }
       if (scan.tail.isPresent()) {
-        log.writeAgain(scan.tail.get());
+        SegmentScan.Tail tail = scan.tail.get();
+        log.open(tail.segment(), tail.start()).put(tail.bytes());
         log.sealAndList();
       }
       return log;
     });
-  }
-
-  private void writeAgain(SegmentScan.Tail tail) throws IOException {
-    int start = tail.start() - tail.start() % SegmentFiles.BLOCK_BYTES;
-    byte[] bytes = new byte[tail.end() - start];
-    files.read(tail.segment().fileNumber, false, start, bytes, bytes.length);
-    open(tail.segment(), start).put(bytes);
   }
 
   /** Whether a segment was ever begun. From then on, all new events must go to segments. */
@@ -118,9 +112,6 @@ public final class SegmentLog implements UpperTier, AutoCloseable {
       return writer.get();
     }
     closeWriter();
-    if (!isInUse) {
-      files.setAside(); // They are left of a database that was lost, or of a first write that was interrupted.
-    }
     Segment begun = segments.begin();
     isInUse = true;
     return open(begun, 0);

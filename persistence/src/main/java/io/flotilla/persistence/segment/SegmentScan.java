@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Reads all segments, and indexes their events. It changes no file. After damage it continues with the next valid frame, so that a
@@ -21,8 +23,17 @@ public final class SegmentScan {
   /** Beyond the longest segment. */
   private static final int MAX_READ_BYTES = Integer.MAX_VALUE - SegmentFiles.BLOCK_BYTES;
 
-  /** The part of the open segment that is valid, but perhaps not durable. */
-  record Tail(Segment segment, int start, int end) {}
+  /**
+   * The part of the open segment that is valid, but perhaps not durable. It starts at a block.
+   *
+   * @param bytes as they were verified. A second read could get others, if the kernel has dropped a page after a failed sync
+   */
+  record Tail(Segment segment, int start, byte[] bytes) {}
+
+  @FunctionalInterface
+  private interface Reading {
+    void run() throws IOException;
+  }
 
   final SegmentFiles files;
   final Optional<SegmentList> list;
@@ -45,16 +56,52 @@ public final class SegmentScan {
    * @throws UncheckedIOException the folder cannot be read
    */
   public static SegmentScan of(SegmentFiles files, LowerTier lower) {
-    SegmentScan scan = new SegmentScan(files, lower.segmentList());
-    try {
-      // Without a list, any files are another database's. They stay in place until the first write, because it may only be unmounted.
-      if (scan.list.isPresent()) {
-        scan.new Pass(lower).run(scan.list.get());
+    Optional<SegmentList> list = lower.segmentList();
+    if (list.isEmpty()) {
+      return withoutDatabase(files);
+    }
+    SegmentScan scan = new SegmentScan(files, list);
+    return scan.after(() -> scan.new Pass(lower).run(list.get()));
+  }
+
+  /** For a database that does not exist yet, or that has never listed a segment. A file is listed before its first byte is written. */
+  public static SegmentScan withoutDatabase(SegmentFiles files) {
+    SegmentScan scan = new SegmentScan(files, Optional.empty());
+    return scan.after(() -> {
+      for (long number : new TreeSet<>(files.numbers())) {
+        scan.unlistedFiles.add(number);
+        scan.report(files.sizeOf(number) > 0 ? Finding.SEGMENT_WITHOUT_DATABASE : Finding.UNLISTED_FILE, number, 0);
       }
+    });
+  }
+
+  /**
+   * For a salvage that cannot trust the list. Scans each file with the salt of its first frame. A spare does no harm, because its
+   * events are below the floor. The result is only for {@link #read}.
+   */
+  public static SegmentScan ofAllFiles(SegmentFiles files, LowerTier lower) {
+    SegmentScan scan = new SegmentScan(files, Optional.empty());
+    return scan.after(() -> {
+      Pass pass = scan.new Pass(lower);
+      for (long number : files.numbers()) {
+        pass.scanUnlisted(number);
+      }
+      scan.index.sort(); // Files are reused, so their numbers do not give their order.
+    });
+  }
+
+  private SegmentScan after(Reading reading) {
+    try {
+      reading.run();
+      return this;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the journal's segments: " + e, e);
     }
-    return scan;
+  }
+
+  /** Whether the folder has events in segments that the list lacks. */
+  public boolean hasUnlistedEvents() {
+    return findings.contains(Finding.MARK_OF_UNLISTED_SEGMENT) || findings.contains(Finding.SEGMENT_WITHOUT_DATABASE);
   }
 
   /** The first damage, with its file and offset. */
@@ -80,7 +127,7 @@ public final class SegmentScan {
   private void report(Finding finding, long fileNumber, long offset, String detail) {
     findings.add(finding);
     if (finding.verdict == Finding.Verdict.REFUSE && damage.isEmpty()) {
-      damage = Optional.of("Corrupted data in %s: %s%s".formatted(files.placeOf(fileNumber), finding.describe(offset), detail));
+      damage = Optional.of(finding.describe(files.placeOf(fileNumber), offset) + detail);
     }
   }
 
@@ -107,6 +154,17 @@ public final class SegmentScan {
       }
       if (!unlistedFiles.isEmpty()) {
         findings.add(Finding.UNLISTED_FILE);
+      }
+    }
+
+    /** The tag of the frame at offset 0 is the salt. Without a sealed length, the segment ends as an open one does. */
+    void scanUnlisted(long fileNumber) {
+      byte[] tag = new byte[Long.BYTES];
+      try {
+        files.read(fileNumber, false, 0, tag, tag.length);
+        scan(new Segment(new SegmentList.Entry(fileNumber, ByteBuffer.wrap(tag).getLong(), Optional.empty()), files.sizeOf(fileNumber)));
+      } catch (IOException _) {
+        report(Finding.UNREADABLE_FILE, fileNumber, 0);
       }
     }
 
@@ -218,7 +276,8 @@ public final class SegmentScan {
       if (markedBytes < end) {
         findings.add(Finding.FRAMES_AFTER_MARK);
       }
-      tail = Optional.of(new Tail(segment, markedBytes, end));
+      int start = Math.min(markedBytes, end) / SegmentFiles.BLOCK_BYTES * SegmentFiles.BLOCK_BYTES;
+      tail = Optional.of(new Tail(segment, start, Arrays.copyOfRange(content.array(), start, end)));
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.flotilla.persistence.segment;
 
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 
 /** The stretches of one persistence id, in ascending order. They are in arrays, because there may be many. Not thread-safe. */
 final class Stretches {
@@ -54,6 +56,12 @@ final class Stretches {
     lastSequenceNrs[end - 1] = frame.lastSequenceNr();
     numbers[(end - 1) * NUMBERS + END] = frame.end();
     numbers[(end - 1) * NUMBERS + OWN_BYTES] += frame.ownBytes();
+  }
+
+  Stretches sorted() {
+    Stretches sorted = new Stretches();
+    IntStream.range(0, size()).mapToObj(this::get).sorted(Comparator.comparingLong(Stretch::lastSequenceNr)).forEach(sorted::add);
+    return sorted;
   }
 
   Stretch removeFirst() {

@@ -8,17 +8,21 @@ import io.flotilla.persistence.segment.SegmentLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Segments in a real data folder, with a real database below them. */
 class SegmentFolderTest {
@@ -112,21 +116,55 @@ class SegmentFolderTest {
     assertThat(journal.replay("a").events()).hasSize(1);
   }
 
-  @Test
-  void theSegmentsOfALostDatabaseAreSetAsideAtTheFirstWrite() throws IOException {
+  @ParameterizedTest(name = "with a mount point: {0}")
+  @ValueSource(booleans = {true, false})
+  void segmentsWithoutTheirDatabaseStopTheStartUntilItReturns(boolean hasMountPoint) throws IOException {
     useSegments();
     write("a", 1, 20);
     stop();
-    Map<String, Long> before = Folders.contents(data.resolve("journal"));
-    Files.move(data.resolve("rocksdb"), root.resolve("unmounted"));
+    Path unmounted = Files.move(data.resolve("rocksdb"), root.resolve("unmounted"));
+    if (hasMountPoint) {
+      Files.createDirectory(data.resolve("rocksdb"));
+    }
+    Map<String, Long> before = Folders.contents(data);
 
+    assertThatThrownBy(() -> JournalFiles.open(new PersistenceSettings(data, true, 1 << 20, 0), 64 << 10, true).close())
+        .isInstanceOf(CorruptedDataException.class).hasMessageContainingAll(data.resolve("journal").toString(), "mount it");
+    assertThat(Folders.contents(data)).isEqualTo(before);
+
+    Files.move(unmounted, data.resolve("rocksdb"), StandardCopyOption.REPLACE_EXISTING);
     start();
-    useSegments();
-    assertThat(journal.replay("a").events()).isEmpty();
-    assertThat(Folders.contents(data.resolve("journal"))).isEqualTo(before);
+    assertThat(journal.replay("a").events()).hasSize(20);
+  }
 
-    write("b", 1, 1);
-    assertThat(Folders.contents(data.resolve("journal")).values()).containsAll(before.values());
+  /** Later segments reuse the files of earlier ones, so the names do not give their order. */
+  @Test
+  void theSalvageReadsTheSegmentsWithoutTheirList() {
+    useSegments();
+    write("a", 1, 20);
+    write("b", 1, 10);
+    journal.deleteUpTo("a", 20);
+    persistence.events().tidy(SegmentLog.Aim.SPEED, () -> Long.MAX_VALUE).join();
+    write("b", 11, 40);
+    stop();
+    try (RocksDatabase database = RocksDatabase.open(new PersistenceSettings(data, true, 1 << 20, 0))) {
+      database.writeDurably(batch -> batch.put(KeyLayout.segmentList(), new byte[20]));
+    }
+
+    assertThat(salvage(data, "b", true)).containsExactlyElementsOf(
+        LongStream.rangeClosed(1, 40).mapToObj(number -> Contents.random(EVENT_BYTES, number)).toList());
+  }
+
+  @Test
+  void theSalvageReadsTheSegmentsThatAnOlderListLacks() throws IOException {
+    useSegments();
+    write("a", 1, 2);
+    Path copy = Folders.crashImage(data, root.resolve("copy"));
+    write("a", 3, 20);
+    RecordFolders.deleteTree(copy.resolve("journal"));
+    Folders.crashImage(data.resolve("journal"), copy.resolve("journal"));
+
+    assertThat(salvage(copy, "a", true)).hasSize(20);
   }
 
   @Test

@@ -204,12 +204,5 @@ final class FakeFiles implements SegmentFiles {
   }
 
   @Override
-  public void setAside() {
-    power.step();
-    files.clear();
-    mark = new byte[0];
-  }
-
-  @Override
   public void close() {}
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.persistence.CorruptedDataException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -57,6 +58,7 @@ class FindingsTest {
         journal.lower.save(new SegmentList(list.begunCount(), list.segments().subList(1, 3)));
       });
       case MARK_OF_UNLISTED_SEGMENT -> change(OPEN, () -> journal.lower.list = firstList);
+      case SEGMENT_WITHOUT_DATABASE -> change(1, () -> journal.lower.list = Optional.empty());
       case BYTES_AFTER_LAST_FRAME -> change(OPEN, () -> flip(OPEN, SEGMENT_BYTES - 1));
       case BAD_MARK -> change(0, () -> files.mark[3] ^= 1);
       case FRAME_BELOW_FLOOR -> change(1, () -> journal.lower.take(List.of(new EventWrite("a", List.of(FakeJournal.event("a", 1, EVENT_BYTES))))));
@@ -149,16 +151,27 @@ class FindingsTest {
   }
 
   @Test
-  void theFilesOfAMissingDatabaseStayUntilTheFirstWrite() {
-    journal.lower.list = Optional.empty();
+  void theEmptyFileOfAnInterruptedFirstWriteIsDeleted() throws IOException {
+    FakeJournal interrupted = new FakeJournal();
+    interrupted.files.create(1);
+
+    interrupted.start();
+    interrupted.write("a", 1, 1, 1);
+
+    assertThat(interrupted.replay("a")).containsExactly(1L);
+  }
+
+  /** After a failed sync, the kernel may drop a page at any time. The next read then gets the older bytes of the disk. */
+  @Test
+  void theTailIsWrittenAgainAsTheScanHasSeenIt() {
+    files.mark = markBeforeLastWrite;
+    SegmentScan scan = journal.scan();
+    flip(OPEN, SyncMark.decode(files.mark).orElseThrow().syncedBytes() + 100);
+
+    SegmentLog _ = SegmentLog.recover(scan, journal.lower, new SegmentSettings(SEGMENT_BYTES, true), new Random(1));
 
     journal.start();
-    assertThat(files.numbers()).hasSize(3);
-
-    journal.write("a", 1, 1, 1);
-    journal.start();
-    assertThat(files.numbers()).hasSize(1);
-    assertThat(journal.replay("a")).containsExactly(1L);
+    assertThat(journal.replay("b")).isEqualTo(numbers(1, EVENTS));
   }
 
   @Test
