@@ -175,7 +175,7 @@ final class TestServer implements AutoCloseable {
     GroupClient meta = new LocalMeta();
     AccessClient access = new AccessClient(meta);
     Users users = new Users(settings.access().mode(), Secrets.hash(LOCAL_TOKEN), access::copy, InstantSource.system());
-    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock,
+    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Set.of(Path.of("."))), budgetClock,
         new Throttles(config, RaftClock.system(), new ClientTime(system, RaftClock.system())::after).of(ClientPort.REST), cluster.quotas, users);
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());

@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 
 /** The file store on a real node: its folder, the chunk port beside that of remoting, and the S3 port beside that of HTTP. */
 final class FileFrontend implements ServiceFrontend {
-  private static final String FOLDER = "files";
+  static final String FOLDER = "files";
   private static final String CHUNKS = FileSettings.BLOCK + ".chunks";
   /** On average. At most half of the connections belong to chains, which hold 320 KiB. The others hold 64 KiB. */
   private static final Memory CHUNK_CONNECTION = Memory.ofKibibytes(192, 0);

@@ -44,9 +44,11 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -61,7 +63,7 @@ final class JobFrontend implements ServiceFrontend {
   private final MapReduceSettings settings;
   private final KvSettings kv;
   private final Path dataFolder;
-  private final long fileReserveBytes;
+  private final OptionalLong fileReserveBytes;
   private final boolean admitsStrangers;
   /** Where the jobs of names other than administrators may read and write. */
   private final List<Path> jobFolders;
@@ -103,7 +105,7 @@ final class JobFrontend implements ServiceFrontend {
     kv = KvSettings.from(config);
     admitsStrangers = RemotingConfig.admitsStrangers(config);
     dataFolder = PersistenceSettings.from(config).directory();
-    fileReserveBytes = FileSettings.isOn(config) ? FileSettings.from(config).reserveBytes() : 0;
+    fileReserveBytes = FileSettings.isOn(config) ? OptionalLong.of(FileSettings.from(config).reserveBytes()) : OptionalLong.empty();
     jobFolders = SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders");
   }
 
@@ -146,9 +148,11 @@ final class JobFrontend implements ServiceFrontend {
   }
 
   private DiskFloor diskFloor(NodeContext node) {
-    long storeBytes = Math.max(fileReserveBytes, RecordSpace.neededBytes(RocksPersistence.get(node.system())));
-    long marginBytes = Math.min(DISK_MARGIN_BYTES, dataFolder.toFile().getTotalSpace() / 10);
-    return new DiskFloor(dataFolder.toAbsolutePath().toString(), storeBytes + marginBytes);
+    Map<Path, Long> neededBytes = new HashMap<>(RecordSpace.neededBytes(RocksPersistence.get(node.system())));
+    neededBytes.putIfAbsent(dataFolder, 0L); // for incoming snapshots
+    fileReserveBytes.ifPresent(bytes -> neededBytes.put(dataFolder.resolve(FileFrontend.FOLDER), bytes));
+    return new DiskFloor(neededBytes.entrySet().stream().map(disk -> new DiskFloor.Disk(disk.getKey().toString(),
+        disk.getValue() + Math.min(DISK_MARGIN_BYTES, disk.getKey().toFile().getTotalSpace() / 10))).toList());
   }
 
   private int slots(NodeContext node, long memoryBytes) {

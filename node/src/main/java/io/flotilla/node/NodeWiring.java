@@ -55,6 +55,7 @@ import io.flotilla.metrics.WriteMetrics;
 import io.flotilla.node.link.LinkSettings;
 import io.flotilla.node.link.NodeLinks;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.port.loop.LoopWatch;
@@ -108,7 +109,7 @@ final class NodeWiring {
     watchDelays(node);
     links.ifPresent(on -> announce(on, node));
     AccessFrontend access = new AccessFrontend(node, settings.http(), settings.folder());
-    http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime,
+    http = HttpContext.of(system, settings.http(), new LoadMeter(RecordSpace.disks(RocksPersistence.get(system))), System::nanoTime,
         node.throttles().of(ClientPort.REST), node.quotas(), access.users());
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));

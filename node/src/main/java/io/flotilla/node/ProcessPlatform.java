@@ -36,10 +36,12 @@ import io.flotilla.zookeeper.gateway.TreeClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -64,7 +66,7 @@ final class ProcessPlatform implements Platform {
   private final RocksPersistence persistence;
   private final RecordSpace records;
   private final ClientTime time;
-  private final SyncProbe probe;
+  private final List<SyncProbe> probes;
   private final Optional<NodeLinks> links;
 
   /** Throws if the database cannot be opened. */
@@ -80,8 +82,8 @@ final class ProcessPlatform implements Platform {
     persistence.follow(level::level);
     this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
     this.time = new ClientTime(system, RaftClock.system());
-    this.probe = new SyncProbe(dataFolder);
-    var _ = system.getWhenTerminated().thenRun(probe::close);
+    this.probes = RecordSpace.disks(persistence).stream().map(SyncProbe::new).toList();
+    var _ = system.getWhenTerminated().thenRun(() -> probes.forEach(SyncProbe::close));
   }
 
   @Override
@@ -149,7 +151,7 @@ final class ProcessPlatform implements Platform {
 
   @Override
   public CompletionStage<?> probeDisk() {
-    return probe.start();
+    return CompletableFuture.allOf(probes.stream().map(probe -> probe.start().toCompletableFuture()).toArray(CompletableFuture<?>[]::new));
   }
 
   @Override

@@ -130,7 +130,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
 
   /** A new folder may have other files, such as {@code lost+found}, but none that the node would later replace or delete. */
   private static void refuseForeignFiles(Path path) {
-    if (Files.exists(path.resolve(FormatFile.NAME)) || Files.exists(path.resolve("rocksdb"))) {
+    if (Files.exists(path.resolve(FormatFile.NAME)) || isInUse(path.resolve("rocksdb"))) {
       return;
     }
     OWN_NAMES.stream().filter(name -> isInUse(path.resolve(name))).findFirst().ifPresent(name -> {
@@ -146,7 +146,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
 
   private static FormatFile readOrMark(Path path, String nodeId) throws IOException {
     if (!Files.exists(path.resolve(FormatFile.NAME))) {
-      if (Files.exists(path.resolve("rocksdb"))) {
+      if (isInUse(path.resolve("rocksdb"))) {
         throw new RefusedException(path, "it contains a database, but no file " + FormatFile.NAME + " with the id of its node");
       }
       new FormatFile(nodeId, Level.FIRST, Level.HIGHEST).write(path);

@@ -100,8 +100,18 @@ class DataDirectoryTest {
 
   @Test
   void aDatabaseWithoutAMarkerIsRefused() throws IOException {
-    Files.createDirectories(path.resolve("rocksdb"));
+    Files.createFile(Files.createDirectories(path.resolve("rocksdb")).resolve("CURRENT"));
     assertRefused("it contains a database, but no file FORMAT");
+  }
+
+  @Test
+  void aNewFolderMayHaveTheMountPointsOfEmptyDisks() throws IOException {
+    Files.createDirectories(path.resolve("rocksdb/lost+found"));
+    Files.createDirectories(path.resolve("journal/lost+found"));
+
+    DataDirectory.open(path, "n1").close();
+
+    assertThat(path.resolve("FORMAT")).exists();
   }
 
   @Test

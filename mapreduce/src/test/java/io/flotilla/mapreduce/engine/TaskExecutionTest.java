@@ -150,7 +150,7 @@ class TaskExecutionTest {
   @Test
   void noStepOfAJobTakesTheSpaceOfTheStore() throws Exception {
     map(new LineCount(), List.of());
-    floor = new DiskFloor(folder.toString(), Long.MAX_VALUE);
+    floor = new DiskFloor(List.of(new DiskFloor.Disk(folder.toString(), 0), new DiskFloor.Disk(folder.toString(), Long.MAX_VALUE)));
     try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, Optional.empty())) {
       MapOutput remote = new MapOutput(id(TaskId.Phase.MAP, 1), "there", "127.0.0.1", server.port(), MapOutput.secretOf("job", server.secret()));
       Map.of("output.tmp", mapWork(2, List.of()), "part-r-00000", reduceWork(1, List.of()),

@@ -1,10 +1,8 @@
 package io.flotilla.persistence.rocksdb;
 
-import io.flotilla.os.PrivateFolders;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -13,11 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves disk space with a file in the data folder. When the disk is full, the file is deleted. Then there is space for deletions, votes and
+ * Reserves space on one disk with a file. When the disk is full, the file is deleted. Then there is space for deletions, votes and
  * snapshots, without which the disk could never be freed. The file is written again once there is enough space. Thread-safe.
  */
 final class DiskReserve {
   private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
+  private static final String FILE = "reserve";
   private static final int MAX_PART_OF_DISK = 10;
   private static final int MIB = 1 << 20;
 
@@ -56,23 +55,26 @@ final class DiskReserve {
 
   /** For a folder that is only read. */
   static DiskReserve none(Path folder) {
-    return new DiskReserve(folder.resolve("reserve"), 0, () -> 0);
+    return new DiskReserve(folder.resolve(FILE), 0, () -> 0);
   }
 
-  /** Creates the reserve of a data folder. If the disk is full, its file is deleted immediately, because a database needs some space to open. */
-  static DiskReserve open(PersistenceSettings settings) {
-    File folder = settings.directory().toFile();
-    try {
-      PrivateFolders.create(settings.directory());
-    } catch (IOException e) {
-      throw new UncheckedIOException("Cannot use the folder " + folder + ": " + e, e);
-    }
-    DiskReserve reserve = new DiskReserve(settings.directory().resolve("reserve"),
-        Math.min(settings.diskReserveBytes(), folder.getTotalSpace() / MAX_PART_OF_DISK), folder::getUsableSpace);
-    if (folder.getUsableSpace() < reserve.minFreeBytes) {
+  /** Creates the reserve of a folder's disk. If that is full, the file is deleted immediately, because a database needs some space to open. */
+  static DiskReserve open(Path folder, long wantedBytes) {
+    File disk = folder.toFile();
+    DiskReserve reserve = new DiskReserve(folder.resolve(FILE), Math.min(wantedBytes, disk.getTotalSpace() / MAX_PART_OF_DISK), disk::getUsableSpace);
+    if (disk.getUsableSpace() < reserve.minFreeBytes) {
       reserve.giveUp();
     }
     return reserve;
+  }
+
+  /** For a folder that needs no reserve. */
+  static void deleteIn(Path folder) {
+    boolean _ = folder.resolve(FILE).toFile().delete();
+  }
+
+  Path folder() {
+    return file.getParent();
   }
 
   /** Whether there is space for more data, as of the latest {@link #look}. */

@@ -7,16 +7,18 @@ import io.flotilla.persistence.DiskSpace;
 final class FolderSpace implements DiskSpace {
   private final RocksDatabase database;
   private final JournalStore journal;
+  private final DiskReserves reserves;
   private final DiskReserve reserve;
   private final CompactionPass pass;
   private CompactionStep latestStep = CompactionStep.FINISHED;
   /** The journal's count when the latest pass began. The first pass is for the deletions before the node's start. */
   private long coveredDeletions = -1;
 
-  FolderSpace(RocksDatabase database, JournalStore journal, DiskReserve reserve) {
+  FolderSpace(RocksDatabase database, JournalStore journal, DiskReserves reserves) {
     this.database = database;
     this.journal = journal;
-    this.reserve = reserve;
+    this.reserves = reserves;
+    this.reserve = reserves.ofDatabase();
     this.pass = new CompactionPass(reserve);
   }
 
@@ -27,7 +29,7 @@ final class FolderSpace implements DiskSpace {
 
   @Override
   public void releaseReserve() {
-    reserve.release();
+    reserves.release();
   }
 
   @Override
@@ -47,7 +49,7 @@ final class FolderSpace implements DiskSpace {
         latestStep = database.reclaimBlobFiles(reserve);
       }
     }
-    reserve.look(); // Otherwise the caller's next write could still be refused.
+    reserves.look(); // Otherwise the caller's next write could still be refused.
     return latestStep;
   }
 }

@@ -29,13 +29,13 @@ final class JournalSpace implements DiskSpace {
   private boolean isPassFinished = true;
   private long nextDrainNanos = System.nanoTime() + MIN_DRAIN_PAUSE_NANOS;
 
-  JournalSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserve reserve, Executor blocking) {
+  JournalSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserves reserves, Executor blocking) {
     this.database = database;
     this.store = store;
     this.events = events;
-    this.ofSegments = new SegmentSpace(database, store, events, reserve);
-    this.ofDatabase = new FolderSpace(database, store, reserve);
-    this.ofDrain = new FolderSpace(database, store, reserve);
+    this.ofSegments = new SegmentSpace(database, store, events, reserves);
+    this.ofDatabase = new FolderSpace(database, store, reserves);
+    this.ofDrain = new FolderSpace(database, store, reserves);
     this.blocking = blocking;
   }
 

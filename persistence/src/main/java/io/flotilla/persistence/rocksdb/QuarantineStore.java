@@ -29,8 +29,11 @@ public final class QuarantineStore {
   private final JournalFiles files;
   private final GroupSyncWriter writer;
   private final DurableRecord marks;
+  private final Path copies;
 
-  QuarantineStore(JournalFiles files, GroupSyncWriter writer) {
+  /** {@code home} is on the database's disk. Otherwise the journal's writes would wait until all tables are copied. */
+  QuarantineStore(JournalFiles files, GroupSyncWriter writer, Path home) {
+    this.copies = home.resolve("quarantine");
     this.database = files.database();
     this.files = files;
     this.writer = writer;
@@ -43,12 +46,11 @@ public final class QuarantineStore {
 
   /**
    * Copies all journals and snapshots to a new folder in {@code quarantine}, which {@link StoppedDatabase} can read. The
-   * large files are hard links. The copy gets its name only when it is whole and durable.
+   * large files are hard links where possible. The copy gets its name only when it is whole and durable.
    *
    * @throws UncheckedIOException the copy has failed
    */
   public synchronized Path copy(Instant now) {
-    Path copies = database.directory().resolveSibling("quarantine");
     Path partial = copies.resolve("partial");
     Path whole = copies.resolve(NAME.format(now));
     try {
@@ -119,7 +121,7 @@ public final class QuarantineStore {
   private static void linkFiles(Path snapshot, Path target) throws IOException {
     try {
       for (Path file : RecordFolders.list(snapshot)) {
-        Files.createLink(target.resolve(file.getFileName()), file);
+        RecordFolders.linkOrCopy(file, target.resolve(file.getFileName()));
       }
     } catch (NoSuchFileException _) {
       RecordFolders.deleteTree(target); // A newer snapshot has just replaced this one.

@@ -83,6 +83,15 @@ final class RecordFolders {
     Files.deleteIfExists(path);
   }
 
+  /** For a file that never changes. Some file systems have no hard links, and no link leads to another mount. */
+  static void linkOrCopy(Path file, Path target) throws IOException {
+    try {
+      Files.createLink(target, file);
+    } catch (IOException | UnsupportedOperationException _) {
+      Files.copy(file, target);
+    }
+  }
+
   static boolean isTable(Path file) {
     return file.toString().endsWith(".sst");
   }

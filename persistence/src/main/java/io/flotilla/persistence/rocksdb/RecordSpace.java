@@ -2,15 +2,20 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.DiskSpace;
 import io.flotilla.persistence.RecordDatabases;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 
 /** What the wiring of a node needs for records on disk. Thread-safe. */
 public final class RecordSpace {
   private final RocksRecords records;
   private final DiskSpace disk;
+  private final DiskReserves reserves;
 
-  private RecordSpace(RocksRecords records, DiskSpace disk) {
+  private RecordSpace(RocksRecords records, DiskSpace disk, DiskReserves reserves) {
     this.records = records;
     this.disk = disk;
+    this.reserves = reserves;
   }
 
   /**
@@ -21,12 +26,17 @@ public final class RecordSpace {
   public static RecordSpace of(RocksPersistence persistence, long spillBytes) {
     RocksRecords records = persistence.records();
     records.reserve().alsoKeepFree(() -> workingBytes(records.sizeBytes(), spillBytes));
-    return new RecordSpace(records, persistence.space());
+    return new RecordSpace(records, persistence.space(), persistence.reserves());
   }
 
-  /** The free space below which the node accepts no more data. Does not access the disk. */
-  public static long neededBytes(RocksPersistence persistence) {
-    return persistence.records().reserve().neededBytes();
+  /** A folder on each disk that has the database or the log. */
+  public static Set<Path> disks(RocksPersistence persistence) {
+    return neededBytes(persistence).keySet();
+  }
+
+  /** For each of the {@link #disks}, the free space below which the node accepts no more data. Does not access them. */
+  public static Map<Path, Long> neededBytes(RocksPersistence persistence) {
+    return persistence.reserves().neededBytes();
   }
 
   /** A compaction writes files before it deletes others, and the latest snapshot keeps those until the next one. */
@@ -44,6 +54,6 @@ public final class RecordSpace {
 
   /** How much more the disk can take. Does not access the disk. */
   public long roomBytes() {
-    return records.reserve().roomBytes();
+    return reserves.roomBytes();
   }
 }

@@ -28,7 +28,7 @@ public final class RocksPersistence implements Extension {
   private static final String BLOCKING_DISPATCHER = "pekko.actor.default-blocking-io-dispatcher";
   private static final Duration LOOK_AT_DISK_EVERY = Duration.ofMillis(250);
 
-  private final DiskReserve reserve;
+  private final DiskReserves reserves;
   private final BlobUse blobUse;
   private final RocksDatabase database;
   private final GroupSyncWriter writer;
@@ -44,7 +44,8 @@ public final class RocksPersistence implements Extension {
 
   private RocksPersistence(ExtendedActorSystem system) {
     PersistenceSettings settings = PersistenceSettings.from(system.settings().config());
-    reserve = DiskReserve.open(settings);
+    reserves = DiskReserves.open(settings);
+    DiskReserve reserve = reserves.ofDatabase();
     blobUse = PersistenceSettings.blobUse(system.settings().config());
     JournalFiles files = JournalFiles.open(settings, PersistenceSettings.segmentBytes(system.settings().config()),
         PersistenceSettings.wantsDirectIo(system.settings().config()));
@@ -56,7 +57,7 @@ public final class RocksPersistence implements Extension {
     journal = new JournalStore(database, writer, files.segments());
     events = new TieredJournal(journal, files.segments(), writer, SerializationExtension.get(system),
         () -> folderLevel.getAsInt() >= TieredJournal.LEVEL);
-    space = new JournalSpace(database, journal, events, reserve, system.dispatchers().lookup(BLOCKING_DISPATCHER));
+    space = new JournalSpace(database, journal, events, reserves, system.dispatchers().lookup(BLOCKING_DISPATCHER));
     records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve);
     system.registerOnTermination(records::close);
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, this::lookAtDisk,
@@ -64,7 +65,7 @@ public final class RocksPersistence implements Extension {
     snapshots = new SnapshotStore(database, reserve, writer,
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
-    quarantine = new QuarantineStore(files, writer);
+    quarantine = new QuarantineStore(files, writer, reserve.folder());
   }
 
   /**
@@ -94,9 +95,9 @@ public final class RocksPersistence implements Extension {
     return nodeRecord;
   }
 
-  /** Whether the disk has space for more data. If not, accept only commands that free space. Does not access the disk. */
+  /** Whether each disk has space for more data. If not, accept only commands that free space. Does not access the disk. */
   public boolean hasRoom() {
-    return reserve.hasRoom();
+    return reserves.hasRoom();
   }
 
   /** Completed with the cause when a write fails. After that nothing is written until another actor system opens the database. */
@@ -110,11 +111,11 @@ public final class RocksPersistence implements Extension {
   }
 
   private void lookAtDisk() {
-    reserve.look();
+    reserves.look();
     records.followRoom();
     space.tidy();
     try {
-      database.useBlobFiles(blobUse.isOnAt(folderLevel.getAsInt()), reserve.hasRoom());
+      database.useBlobFiles(blobUse.isOnAt(folderLevel.getAsInt()), reserves.ofDatabase().hasRoom());
     } catch (UncheckedIOException | IllegalStateException e) {
       RocksOptions.LOG.debug("The database has not saved its options: {}", e.toString());
     }
@@ -135,6 +136,10 @@ public final class RocksPersistence implements Extension {
 
   public QuarantineStore quarantine() {
     return quarantine;
+  }
+
+  DiskReserves reserves() {
+    return reserves;
   }
 
   JournalSpace space() {

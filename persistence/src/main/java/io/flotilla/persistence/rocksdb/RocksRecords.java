@@ -93,7 +93,9 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
     try {
       for (Path file : RecordFolders.list(snapshot)) {
         Path target = copy.resolve(file.getFileName());
-        if (!(RecordFolders.isTable(file) && maybeLink(target, file))) {
+        if (RecordFolders.isTable(file)) {
+          RecordFolders.linkOrCopy(file, target);
+        } else {
           Files.copy(file, target);
         }
       }
@@ -127,16 +129,6 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
       if (database.countTables() < RecordFolders.list(snapshot).stream().filter(RecordFolders::isTable).count()) {
         throw new CorruptedDataException("The file %s is damaged: it does not list all tables of its folder".formatted(manifest));
       }
-    }
-  }
-
-  /** Returns false if the file system has no hard links. There, RocksDB's checkpoints copy their files too. */
-  private static boolean maybeLink(Path link, Path file) {
-    try {
-      Files.createLink(link, file);
-      return true;
-    } catch (IOException | UnsupportedOperationException _) {
-      return false;
     }
   }
 

@@ -16,17 +16,17 @@ final class SegmentSpace {
   private final RocksDatabase database;
   private final JournalStore store;
   private final TieredJournal events;
-  private final DiskReserve reserve;
+  private final DiskReserves reserves;
   /** The store's count when the latest reclaim sealed the open segment. */
   private long sealedDeletions = -1;
   private CompletableFuture<?> tidying = CompletableFuture.completedFuture(null);
   private long nextTidyNanos = System.nanoTime();
 
-  SegmentSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserve reserve) {
+  SegmentSpace(RocksDatabase database, JournalStore store, TieredJournal events, DiskReserves reserves) {
     this.database = database;
     this.store = store;
     this.events = events;
-    this.reserve = reserve;
+    this.reserves = reserves;
   }
 
   /** Starts the background work if it is due. Call this from one thread at a time. */
@@ -38,7 +38,7 @@ final class SegmentSpace {
   }
 
   private CompletableFuture<CompactionStep> tidySegments(long beganNanos) {
-    return events.tidy(reserve.hasRoom() ? Aim.SPEED : Aim.SPACE, this::roomForMoves).thenCompose(step ->
+    return events.tidy(reserves.hasRoom() ? Aim.SPEED : Aim.SPACE, this::roomForMoves).thenCompose(step ->
         step == CompactionStep.UNFINISHED && System.nanoTime() - beganNanos < TIDY_NANOS
             ? tidySegments(beganNanos) : CompletableFuture.completedFuture(step));
   }
@@ -50,7 +50,7 @@ final class SegmentSpace {
   }
 
   private long roomForMoves() {
-    return reserve.spareBytes() - database.unflushedBytes();
+    return reserves.ofDatabase().spareBytes() - database.unflushedBytes();
   }
 
   /** One step of a reclaim. Blocks. Call this from one thread at a time. */

@@ -225,7 +225,7 @@ class BlobFilesTest {
   }
 
   private FolderSpace spaceWith(long freeBytes) {
-    return new FolderSpace(database, journal, reserveWith(freeBytes));
+    return new FolderSpace(database, journal, new DiskReserves(List.of(reserveWith(freeBytes))));
   }
 
   private DiskReserve reserveWith(long freeBytes) {

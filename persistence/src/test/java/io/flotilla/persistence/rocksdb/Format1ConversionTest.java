@@ -187,7 +187,7 @@ class Format1ConversionTest {
   private List<Path> crashesDuringConversion(Path data, String suffix) {
     List<Path> crashes = new ArrayList<>();
     try (RocksDatabase database = RocksDatabase.open(settings(data))) {
-      new Format1Conversion(database, DiskReserve.open(settings(data)), 1, () -> {
+      new Format1Conversion(database, DiskReserves.open(settings(data)).ofDatabase(), 1, () -> {
         try {
           crashes.add(Folders.crashImage(data, folder.resolve("crash-" + crashes.size())));
         } catch (IOException e) {

@@ -168,6 +168,25 @@ class SegmentFolderTest {
   }
 
   @Test
+  void aQuarantinedCopyIsOnTheDiskOfTheDatabase(@TempDir(factory = OtherDisk.class) Path otherDisk) throws IOException {
+    OtherDisk.assumeApart(otherDisk, root);
+    stop();
+    RecordFolders.deleteTree(data.resolve("rocksdb"));
+    Files.createSymbolicLink(data.resolve("rocksdb"), otherDisk);
+    start();
+    Files.writeString(data.resolve("FORMAT"), "");
+    Path table = Files.writeString(Files.createDirectories(otherDisk.resolve("records/snapshots/1")).resolve("1.sst"), "records");
+    useSegments();
+    write("a", 1, 20);
+
+    Path copy = persistence.quarantine().copy(Instant.EPOCH);
+
+    assertThat(Files.isSameFile(copy.resolve("rocksdb/records/snapshots/1/1.sst"), table)).isTrue();
+    assertThat(salvage(copy, "a", false)).hasSize(20);
+    stop();
+  }
+
+  @Test
   void aSecondWriterOfAnIdFailsAloneAndOtherFilesStay() throws IOException {
     Path notes = Files.writeString(Files.createDirectory(data.resolve("journal")).resolve("1.segment"), "mine");
     useSegments();
