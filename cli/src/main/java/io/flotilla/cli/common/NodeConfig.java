@@ -118,6 +118,15 @@ public final class NodeConfig {
     }
   }
 
+  /** The remoting port of the node's latest start. Empty if its file is missing or damaged. */
+  public static Optional<Integer> remotingPortOf(Path folder, String id) {
+    try {
+      return Optional.of(ConfigFactory.parseFile(fileOf(folder, id).toFile()).getInt(REMOTING_PORT));
+    } catch (ConfigException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Names every node that was ever started here, so that this node finds the others, whichever of them are running. */
   public static Config of(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
     return ConfigFactory.parseMap(new TreeMap<>(Map.of(

@@ -10,6 +10,7 @@ import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -35,14 +36,14 @@ final class PlanRebuild {
     requireDamage(folder);
     Set<String> removed = RemovedNodes.read(folder);
     ClusterPlan plan = ClusterPlan.founding(0, groups).whenFormed();
+    List<String> ids = ids(folder, removed);
     Set<Integer> taken = new HashSet<>();
-    int last = lastNumber(folder, removed);
-    for (int number = 1; number <= last; number++) {
-      String witness = "n" + number + NodeIds.WITNESS_SUFFIX;
-      int http = firstHttpPort + number - 1;
-      int remoting = Ports.forRemoting(http, taken);
+    ids.forEach(id -> NodeConfig.remotingPortOf(folder, id).ifPresent(taken::add));
+    for (String id : ids) {
+      int http = firstHttpPort + ids.indexOf(id);
+      int remoting = NodeConfig.remotingPortOf(folder, id).orElseGet(() -> Ports.forRemoting(http, taken));
       taken.add(remoting);
-      plan = plan.with(new ClusterPlan.Node(isKnown(folder, removed, witness) ? witness : "n" + number, http, remoting));
+      plan = plan.with(new ClusterPlan.Node(id, http, remoting));
     }
     Optional<Map<String, String>> settings = latestSettings(folder, plan);
     if (settings.isEmpty() && !given.containsKey(ACCESS)) {
@@ -71,6 +72,16 @@ final class PlanRebuild {
     } catch (JsonFile.DamagedException _) {
       // This is the case that the option is for.
     }
+  }
+
+  private static List<String> ids(Path folder, Set<String> removed) throws IOException {
+    List<String> ids = new ArrayList<>();
+    int last = lastNumber(folder, removed);
+    for (int number = 1; number <= last; number++) {
+      String witness = "n" + number + NodeIds.WITNESS_SUFFIX;
+      ids.add(isKnown(folder, removed, witness) ? witness : "n" + number);
+    }
+    return ids;
   }
 
   private static int lastNumber(Path folder, Set<String> removed) throws IOException {

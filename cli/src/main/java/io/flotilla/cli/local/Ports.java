@@ -5,7 +5,6 @@ import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.ListeningPorts;
-import io.flotilla.settings.SettingsReader;
 import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.nio.file.Path;
@@ -14,11 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Finds free ports on this machine. */
 final class Ports {
-  /** Distance from a node's HTTP port to its remoting port. The result stays below the ports that systems use for outgoing connections. */
+  /** Distance from a node's HTTP port to its remoting port. */
   private static final int REMOTING_OFFSET = 10_000;
+  /** From here on, Linux gives ports to outgoing connections. One of them could take a node's port while the node is down. */
+  private static final int FIRST_EPHEMERAL = 32_768;
   private static final int ATTEMPTS = 1_000;
 
   /** A service's port, with the option of {@code up} that chooses it. */
@@ -77,12 +79,18 @@ final class Ports {
 
   /** Finds a free port that is not in {@code taken}, for the actor system of the node with this HTTP port. */
   static int forRemoting(int httpPort, Set<Integer> taken) {
-    int first = httpPort + REMOTING_OFFSET <= SettingsReader.MAX_PORT - ATTEMPTS ? httpPort + REMOTING_OFFSET : httpPort - REMOTING_OFFSET;
-    for (int port = first; port < first + ATTEMPTS; port++) {
-      if (!taken.contains(port) && isFree(port)) {
-        return port;
-      }
-    }
-    throw new CommandFailedException("no free port from %d to %d for remoting".formatted(first, first + ATTEMPTS - 1));
+    List<Integer> candidates = remotingCandidates(httpPort);
+    return candidates.stream().filter(port -> !taken.contains(port) && isFree(port)).findFirst().orElseThrow(() ->
+        new CommandFailedException("no free port for remoting among %d, starting at %d".formatted(ATTEMPTS, candidates.getFirst())));
+  }
+
+  /** The remoting ports to try, in order. */
+  static List<Integer> remotingCandidates(int httpPort) {
+    return IntStream.range(httpPort, httpPort + ATTEMPTS).mapToObj(Ports::derivedFrom).toList();
+  }
+
+  /** 8080 gives 18080, and so do 28080 and 38080. */
+  private static int derivedFrom(int port) {
+    return REMOTING_OFFSET + (port + REMOTING_OFFSET < FIRST_EPHEMERAL ? port : port % REMOTING_OFFSET);
   }
 }
