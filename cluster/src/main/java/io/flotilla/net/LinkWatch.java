@@ -56,13 +56,16 @@ public final class LinkWatch {
   /** The number of probes since the last answer. */
   private final Map<Address, Integer> unanswered = new HashMap<>();
 
+  private final Predicate<String> isWatched;
   private final Predicate<String> isReachable;
   private final Supplier<Collection<String>> nodes;
   private final Absences absences = new Absences(TIMEOUTS_PER_RESTART * PROBES_PER_TIMEOUT);
   private int turn;
 
-  private LinkWatch(ActorContext<Command> context, Supplier<Collection<String>> nodes, Predicate<String> isReachable) {
+  private LinkWatch(ActorContext<Command> context, Supplier<Collection<String>> nodes, Predicate<String> isWatched,
+      Predicate<String> isReachable) {
     this.nodes = nodes;
+    this.isWatched = isWatched;
     this.isReachable = isReachable;
     this.context = context;
     this.system = (ExtendedActorSystem) context.getSystem().classicSystem();
@@ -70,15 +73,24 @@ public final class LinkWatch {
     this.timeout = RemotingLimits.from(system.settings().config()).silenceTimeout();
   }
 
-  /** For a client, which has no failure detector. {@code nodes} returns the {@code host:port} of each known node. */
+  /**
+   * For a client, which has no failure detector. It watches only the known nodes. A contact may be another spelling of a healthy node's
+   * address, which never responds. Otherwise the probes would keep that connection open, and report it forever.
+   *
+   * @param nodes returns the {@code host:port} of each known node
+   */
   public static Behavior<Command> create(Supplier<Collection<String>> nodes) {
-    return create(nodes, _ -> false);
+    return create(nodes, address -> nodes.get().contains(address), _ -> false);
   }
 
   /** The nodes whose addresses the failure detector finds reachable are probed in turn, a few at a time. */
   public static Behavior<Command> create(Supplier<Collection<String>> nodes, Predicate<String> isReachable) {
+    return create(nodes, _ -> true, isReachable);
+  }
+
+  private static Behavior<Command> create(Supplier<Collection<String>> nodes, Predicate<String> isWatched, Predicate<String> isReachable) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      LinkWatch watch = new LinkWatch(context, nodes, isReachable);
+      LinkWatch watch = new LinkWatch(context, nodes, isWatched, isReachable);
       timers.startTimerWithFixedDelay(Tick.INSTANCE, watch.timeout.dividedBy(PROBES_PER_TIMEOUT));
       return Behaviors.receiveMessage(watch::onCommand);
     }));
@@ -97,7 +109,7 @@ public final class LinkWatch {
     reportAbsences(connected);
     ArteryTransport transport = (ArteryTransport) ((RemoteActorRefProvider) system.provider()).transport();
     List<Address> addresses = CollectionConverters.asJava(transport.remoteAddresses()).stream()
-        .filter(address -> connected.contains(destinationOf(address))).toList();
+        .filter(address -> connected.contains(destinationOf(address)) && isWatched.test(destinationOf(address))).toList();
     sockets.favour(addresses.stream().filter(this::isNode).map(LinkWatch::destinationOf).collect(Collectors.toSet()));
     unanswered.keySet().retainAll(addresses);
     for (Address address : dueAmong(addresses)) {

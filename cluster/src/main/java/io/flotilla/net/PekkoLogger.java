@@ -34,6 +34,8 @@ public final class PekkoLogger extends Slf4jLogger {
       "\\[?[Oo]utbound [a-z ]+ to \\[.*(StreamTcpException(?!.*UnknownHost)|HandshakeTimeoutException)");
   /** Pekko's advice about remote watching, which the cluster client does not use. */
   private static final String NO_CLUSTER = "Pekko Cluster not in use";
+  /** A cluster client can find a node's spelling of its address only by trying. If none fits, the client itself warns. */
+  private static final String CLIENT_TRIES_A_SPELLING = "Dropping Handshake Request from [pekko://flotilla-client@";
 
   /** Keeps Pekko's name for this actor's own lines, so that the level of {@code org.apache.pekko} applies to them. */
   @Override
@@ -58,6 +60,6 @@ public final class PekkoLogger extends Slf4jLogger {
   }
 
   private static boolean isRoutine(String warning) {
-    return PEER_IS_AWAY.matcher(warning).lookingAt() || warning.startsWith(NO_CLUSTER);
+    return PEER_IS_AWAY.matcher(warning).lookingAt() || warning.startsWith(NO_CLUSTER) || warning.startsWith(CLIENT_TRIES_A_SPELLING);
   }
 }

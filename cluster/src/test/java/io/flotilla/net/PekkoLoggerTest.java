@@ -31,6 +31,15 @@ class PekkoLoggerTest {
         .isInstanceOf(isWarning ? Logging.Warning.class : Logging.Debug.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({"flotilla-client, false", "flotilla, true"})
+  void aHandshakeWithAnotherSpellingIsAWarningUnlessAClientSendsIt(String sender, boolean isWarning) {
+    String text = "Dropping Handshake Request from [pekko://%s@a:1#7] addressed to unknown local address [pekko://flotilla@b:2]".formatted(sender);
+
+    assertThat(PekkoLogger.withFittingLevel(new Logging.Warning("remoting", getClass(), text)))
+        .isInstanceOf(isWarning ? Logging.Warning.class : Logging.Debug.class);
+  }
+
   @Test
   void afterTheLoggersStopOnlyErrorsArePrinted() throws Exception {
     ActorSystem system = ActorSystem.create("stopping", PekkoLogger.CONFIG.withFallback(ConfigFactory.defaultReference()));

@@ -22,6 +22,11 @@ public record Contacts(List<String> given, Map<String, List<String>> aliases) {
     return new Contacts(given, Map.of());
   }
 
+  /** The given addresses and their aliases. */
+  public List<String> allSpellings() {
+    return Stream.concat(given.stream(), allAliases().stream()).toList();
+  }
+
   List<String> allAliases() {
     return given.stream().flatMap(contact -> aliasesOf(contact).stream()).toList();
   }

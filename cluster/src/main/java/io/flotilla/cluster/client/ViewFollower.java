@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -39,7 +40,10 @@ public final class ViewFollower {
   private static final Duration SOON = Duration.ofMillis(20);
   private static final Duration FIRST_ANSWER_PAUSE = Duration.ofMillis(200);
   private static final int ROUNDS_BEFORE_ALIASES = 8;
-  private static final int ROUNDS_BEFORE_WARNING = 22;
+  /** 15 s. On a busy machine, a healthy node's first response can take several seconds. */
+  private static final int ROUNDS_BEFORE_WARNING = 75;
+  /** Less than a request's default timeout. So a program that ends after its first failure still logs the reason. */
+  private static final int ROUNDS_BEFORE_WARNING_AT_STOP = 15;
   private static final Logger LOG = LoggerFactory.getLogger(ViewFollower.class);
 
   private final NodeActors actors;
@@ -92,19 +96,16 @@ public final class ViewFollower {
     return searching(1);
   }
 
-  /** The aliases come late, because a node logs a warning for each address that is not its own. */
+  /** The aliases come late, because each costs a connection, and the given spelling is usually right. */
   private Behavior<Command> searching(int rounds) {
-    return Behaviors.receiveMessage(command -> switch (command) {
+    return Behaviors.receive((_, command) -> switch (command) {
       case Ask _ -> {
         contacts.given().forEach(this::ask);
         if (rounds >= ROUNDS_BEFORE_ALIASES) {
           contacts.allAliases().forEach(this::ask);
         }
         if (rounds == ROUNDS_BEFORE_WARNING) {
-          LOG.atLevel(severityOfSilence).log("No node responds at {}. A contact must have the node's flotilla.remoting.host, "
-              + "spelled in the same way, and its flotilla.remoting.port. The node must be able to connect back, "
-              + "and both must use TLS or neither. For a cluster of 'up', flotilla.remoting.local-cluster must name its folder",
-              contacts.given());
+          reportSilence();
         }
         yield searching(rounds + 1);
       }
@@ -113,7 +114,19 @@ public final class ViewFollower {
         timers.startTimerWithFixedDelay(Ask.INSTANCE, refresh);
         yield onHeard(view, 0);
       }
+    }, (_, signal) -> {
+      if (signal instanceof PostStop && rounds > ROUNDS_BEFORE_WARNING_AT_STOP && rounds <= ROUNDS_BEFORE_WARNING) {
+        reportSilence();
+      }
+      return Behaviors.same();
     });
+  }
+
+  private void reportSilence() {
+    LOG.atLevel(severityOfSilence).log("No node responds at {}. A contact must have the node's flotilla.remoting.host, "
+        + "spelled in the same way, and its flotilla.remoting.port. The node must be able to connect back, "
+        + "and both must use TLS or neither. For a cluster of 'up', flotilla.remoting.local-cluster must name its folder",
+        contacts.given());
   }
 
   private Behavior<Command> following(List<String> nodes, int next) {

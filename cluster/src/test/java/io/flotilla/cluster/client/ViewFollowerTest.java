@@ -2,6 +2,9 @@ package io.flotilla.cluster.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
@@ -21,7 +24,11 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.testkit.CallingThreadDispatcher;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** Checks which nodes an external client asks for the view of the cluster, in virtual time. */
 class ViewFollowerTest {
@@ -36,17 +43,26 @@ class ViewFollowerTest {
   private final ManualTime time = ManualTime.get(kit.system());
   private final TestProbe<GroupRouter.Command> router = kit.createTestProbe(GroupRouter.Command.class);
   private final TestProbe<ViewProtocol> node = kit.createTestProbe(ViewProtocol.class);
+  private final Logger logger = (Logger) LoggerFactory.getLogger(ViewFollower.class);
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+  @BeforeEach
+  void listen() {
+    log.start();
+    logger.addAppender(log);
+  }
 
   @AfterEach
   void stop() {
+    logger.detachAppender(log);
     kit.shutdownTestKit();
   }
 
-  private void follow(String... contacts) {
+  private ActorRef<ViewFollower.Command> follow(String... contacts) {
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     directory.follow(view -> router.getRef().tell(new GroupRouter.UseView(view)));
     router.receiveMessage();
-    kit.spawn(ViewFollower.create(new NodeActors() {
+    return kit.spawn(ViewFollower.create(new NodeActors() {
       @Override
       public ActorRef<RaftPeer.Command> replica(String address, String groupId) {
         throw new UnsupportedOperationException();
@@ -61,7 +77,7 @@ class ViewFollowerTest {
       public <T> ActorRef<T> service(String address, String name) {
         return address.equals(HERE) ? node.getRef().unsafeUpcast() : kit.<T>createTestProbe().getRef();
       }
-    }, List.of(contacts), directory, REFRESH), IN_THE_CALLING_THREAD);
+    }, Contacts.of(List.of(contacts)), directory, REFRESH), IN_THE_CALLING_THREAD);
   }
 
   @Test
@@ -91,6 +107,33 @@ class ViewFollowerTest {
     ViewProtocol.GetViewChange question = node.expectMessageClass(ViewProtocol.GetViewChange.class);
     question.replyTo().tell(views.after(question.known()));
     assertThat(router.receiveMessage()).isEqualTo(new GroupRouter.UseView(view(2)));
+  }
+
+  @Test
+  void aSlowStartCausesNoWarning() {
+    ActorRef<ViewFollower.Command> follower = follow(HERE);
+    time.timePasses(Duration.ofSeconds(14));
+    node.expectMessageClass(GetView.class).replyTo().tell(view(1));
+    router.receiveMessage();
+    kit.stop(follower);
+
+    assertThat(warningsAbout(HERE)).isZero();
+  }
+
+  /** A program may end as soon as its first request has failed, and must still learn the reason. */
+  @ParameterizedTest
+  @CsvSource({"1, 0, 0", "5, 0, 1", "15, 1, 1", "60, 1, 1"})
+  void silenceIsReportedOnceIfItLastsOrIfTheClientGivesUp(int seconds, int whileRunning, int afterStop) {
+    ActorRef<ViewFollower.Command> follower = follow(AWAY);
+    time.timePasses(Duration.ofSeconds(seconds));
+    assertThat(warningsAbout(AWAY)).isEqualTo(whileRunning);
+
+    kit.stop(follower);
+    assertThat(warningsAbout(AWAY)).isEqualTo(afterStop);
+  }
+
+  private long warningsAbout(String contact) {
+    return List.copyOf(log.list).stream().filter(event -> event.getFormattedMessage().startsWith("No node responds at [" + contact)).count();
   }
 
   private static ClusterView view(long version) {

@@ -100,7 +100,7 @@ public final class KvClients {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("a client needs at least one contact in the form host:port");
     }
-    Config systemConfig = systemConfig(LocalClusterSettings.addTo(withDefaults, contacts));
+    Config systemConfig = systemConfig(LocalClusterSettings.addTo(withDefaults, addresses.allSpellings()));
     ClientGate gate = new ClientGate(expectedCluster(withDefaults));
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     CallbackBatches groups = new CallbackBatches(Behaviors.setup(context -> {
