@@ -85,6 +85,13 @@ class S3Test {
   }
 
   @Nested
+  class Comparison extends ComparisonCases {
+    Comparison() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class BadInput extends BadInputCases {
     BadInput() {
       super(shared);
