@@ -32,7 +32,7 @@ class SegmentMutantsTest {
       a new file is not synced            | Segments      | output.sync();                  | ;
       a new name is not synced            | Segments      | files.syncNames();              | ;
       a segment is sealed without a sync  | SegmentLog    | sealed.sync();                  | sealed.flush();
-      the tail is not written again       | SegmentLog    | tail.start() - tail.start() %   | tail.end() - tail.end() %
+      the tail is not written again       | SegmentScan   | Math.min(markedBytes, end) /    | end /
       the mark is ahead of the sync       | SegmentLog    | begunCount(), open.end())       | begunCount(), open.end() + 1)
       a file is reused while it is listed | Segments      | listed.removeAll(dead);         | dropped.addAll(dead); if (listed.removeAll(dead)) { return; }
       a reused file keeps its salt        | Segments      | random.nextLong()               | fileNumber
