@@ -3,17 +3,26 @@ package io.flotilla.scenarios.zookeeper.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.security.auth.module.Krb5LoginModule;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.zookeeper.socket.Kerberos;
+import io.flotilla.zookeeper.socket.PrincipalNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -41,6 +50,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.GetSASLRequest;
+import org.apache.zookeeper.server.auth.KerberosName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +66,7 @@ class KerberosTest {
   private static final String REALM = "@EXAMPLE.COM";
   private static final String SERVICE = "zookeeper/localhost" + REALM;
   private static final String LOGIN = "KerberosTest ";
+  private static final String RULES_PROPERTY = "zookeeper.security.auth_to_local";
 
   @TempDir
   private static Path folder;
@@ -85,7 +96,7 @@ class KerberosTest {
     Configuration.setConfiguration(new Logins());
     node = new OneNode(folder, "flotilla.access=on", "flotilla.zookeeper.kerberos.keytab=" + folder.resolve("all.keytab"),
         "flotilla.zookeeper.kerberos.principal=" + SERVICE, "flotilla.zookeeper.kerberos.remove-host=on",
-        "flotilla.zookeeper.kerberos.auth-to-local=RULE:[1:$1](ann) RULE:[2:$1](hbase)");
+        "flotilla.zookeeper.kerberos.auth-to-local=RULE:[1:$1](ann)RULE:[2:$1](hbase)");
   }
 
   @AfterAll
@@ -107,6 +118,53 @@ class KerberosTest {
     } finally {
       hbase.close();
       ann.close();
+    }
+  }
+
+  /** The KDC has given this JVM a krb5.conf. Krb5LoginModule reads the keytab for ZooKeeper's server. */
+  @Test
+  void aPrincipalWithoutARealmIsAcceptedAsInAJaasFile() throws LoginException {
+    String keytab = folder.resolve("all.keytab").toString();
+    Subject server = new Subject();
+    Krb5LoginModule jaas = new Krb5LoginModule();
+    jaas.initialize(server, null, new HashMap<>(), Map.of("useKeyTab", "true", "storeKey", "true", "keyTab", keytab,
+        "principal", "zookeeper/localhost", "refreshKrb5Config", "true"));
+    assertThat(jaas.login() && jaas.commit()).isTrue();
+    assertThat(server.getPrincipals()).map(Principal::getName).containsExactly(SERVICE);
+
+    Config settings = ConfigFactory.parseMap(Map.of("k.keytab", keytab, "k.principal", "zookeeper/localhost",
+        "k.auth-to-local", "DEFAULT", "k.remove-host", "off", "k.remove-realm", "off"));
+    assertThat(Kerberos.from(settings, "k")).isPresent();
+  }
+
+  @Test
+  void rulesGiveTheSameNamesAsInZooKeeper() throws IOException {
+    Random random = new Random(1);
+    List<String> pieces = List.of("DEFAULT", "RULE:[1:$1]", "RULE:[1:$1@$0](.*@ONE.TEST)s/@.*//", "RULE:[2:$1@$0](.*@ONE.TEST)s/@.*//",
+        "RULE:[2:$1;$2](hbase;h.)s/;/-/g", "RULE:[1:$1](ann)", "RULE:[02:x$2]s/(h)/$1$1/", "RULE:[2:$1/$2]", "RULE:[3:$3]", "RULE:[0:x]");
+    try {
+      for (int round = 0; round < 500; round++) {
+        String rules = random.ints(1 + random.nextInt(4), 0, pieces.size())
+            .mapToObj(index -> pieces.get(index) + List.of("", " ", "\n\t").get(random.nextInt(3))).collect(Collectors.joining());
+        System.setProperty(RULES_PROPERTY, rules);
+        KerberosName.setConfiguration();
+        for (String principal : List.of("ann" + REALM, "bob@ONE.TEST", "hbase/h1" + REALM, "rm/h2@ONE.TEST", "ann@OTHER")) {
+          KerberosName real = new KerberosName(principal);
+          PrincipalNames names = new PrincipalNames(PrincipalNames.rulesIn("rules", rules), real.getDefaultRealm(), true, true);
+          assertThat(names.nameOf(principal)).as("%s by %s", principal, rules).isEqualTo(shortNameOf(real));
+        }
+      }
+    } finally {
+      System.clearProperty(RULES_PROPERTY);
+      KerberosName.setConfiguration();
+    }
+  }
+
+  private static Optional<String> shortNameOf(KerberosName name) throws IOException {
+    try {
+      return Optional.of(name.getShortName());
+    } catch (KerberosName.NoMatchingRule _) {
+      return Optional.empty();
     }
   }
 

@@ -25,7 +25,7 @@ import javax.security.sasl.SaslServer;
  * never contacts the KDC. It is not a record, so that no log can show a key. Thread-safe.
  */
 public final class Kerberos {
-  private static final Pattern SERVICE_PRINCIPAL = Pattern.compile("([^/@\\s]+)/[^/@\\s]+@([^/@\\s]+)");
+  private static final Pattern SERVICE_PRINCIPAL = Pattern.compile("([^/@\\s]+)/[^/@\\s]+(@[^/@\\s]+)?");
   private static final String KEYTAB = "keytab";
   private static final String PRINCIPAL = "principal";
   private static final String RULES = "auth-to-local";
@@ -46,21 +46,32 @@ public final class Kerberos {
     if (block.anyText(KEYTAB).isEmpty() && block.anyText(PRINCIPAL).isEmpty()) {
       return Optional.empty();
     }
-    Matcher principal = SERVICE_PRINCIPAL.matcher(block.anyText(PRINCIPAL));
-    if (!principal.matches()) {
+    Matcher parts = SERVICE_PRINCIPAL.matcher(block.anyText(PRINCIPAL));
+    if (!parts.matches()) {
       throw new IllegalArgumentException("%s.%s = %s: must be SERVICE/HOST@REALM, such as zookeeper/n1.example.com@EXAMPLE.COM"
           .formatted(blockName, PRINCIPAL, block.anyText(PRINCIPAL)));
     }
-    PrincipalNames names = new PrincipalNames(PrincipalNames.rulesIn(blockName + "." + RULES, block.text(RULES)), principal.group(2),
+    KerberosPrincipal principal = principalOf(parts.group(), blockName);
+    PrincipalNames names = new PrincipalNames(PrincipalNames.rulesIn(blockName + "." + RULES, block.text(RULES)), principal.getRealm(),
         block.isOn("remove-host"), block.isOn("remove-realm"));
-    Subject subject = subjectOf(new KerberosPrincipal(principal.group()), block.path(KEYTAB), blockName);
-    Kerberos kerberos = new Kerberos(subject, principal.group(1), names);
+    Subject subject = subjectOf(principal, block.path(KEYTAB), blockName);
+    Kerberos kerberos = new Kerberos(subject, parts.group(1), names);
     try {
       kerberos.newServer(_ -> {}).dispose();
     } catch (SaslException unusable) {
       throw new IllegalArgumentException("%s: this JVM cannot accept tickets: %s".formatted(blockName, unusable), unusable);
     }
     return Optional.of(kerberos);
+  }
+
+  /** As in ZooKeeper's JAAS file, a name without a realm gets the JVM's default one. */
+  private static KerberosPrincipal principalOf(String name, String blockName) {
+    try {
+      return new KerberosPrincipal(name);
+    } catch (IllegalArgumentException unusable) {
+      throw new IllegalArgumentException("%s.%s = %s: must end with a valid @REALM, unless krb5.conf has a default_realm"
+          .formatted(blockName, PRINCIPAL, name), unusable);
+    }
   }
 
   /** The JDK takes a missing or malformed file for an empty one. */

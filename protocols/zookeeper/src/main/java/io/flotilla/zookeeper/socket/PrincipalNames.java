@@ -15,15 +15,16 @@ import java.util.stream.Stream;
  *
  * @param ownRealm that of the node's principal. The rule {@code DEFAULT} applies only to it
  */
-record PrincipalNames(List<Rule> rules, String ownRealm, boolean removesHost, boolean removesRealm) {
+public record PrincipalNames(List<Rule> rules, String ownRealm, boolean removesHost, boolean removesRealm) {
   /** A backslash escapes a slash or an at sign. Such a name could pass for another principal, so it is refused. */
   private static final Pattern PRINCIPAL = Pattern.compile("([^/@\\\\]+)(?:/([^/@\\\\]+))?@([^/@\\\\]+)");
-  private static final Pattern RULE =
-      Pattern.compile("\\s*(?:DEFAULT|RULE:\\[([12]):([^]]*)](?:\\(([^)]*)\\))?(?:s/([^/]*)/([^/]*)/(g)?)?)(?:\\s+|$)");
+  /** As in ZooKeeper, rules need no space between them. */
+  private static final Pattern RULE = Pattern.compile(
+      "\\s*(?:DEFAULT|RULE:\\[([0-9]{1,9}):([^]]*)](?:\\(([^)]*)\\))?(?:s/([^/]*)/([^/]*)/(g)?)?)(?:\\s+|$|(?=DEFAULT|RULE:))");
   private static final Pattern PARAMETER = Pattern.compile("\\$([0-9]{0,9})");
   private static final Pattern SHORT_NAME = Pattern.compile("[^/@]+");
 
-  sealed interface Rule {}
+  public sealed interface Rule {}
 
   record OfOwnRealm() implements Rule {}
 
@@ -37,7 +38,7 @@ record PrincipalNames(List<Rule> rules, String ownRealm, boolean removesHost, bo
   }
 
   /** Throws an {@link IllegalArgumentException} that names the setting and the rule. */
-  static List<Rule> rulesIn(String setting, String text) {
+  public static List<Rule> rulesIn(String setting, String text) {
     List<Rule> rules = new ArrayList<>();
     Matcher rule = RULE.matcher(text);
     for (int start = 0; start < text.length(); start = rule.end()) {
@@ -74,7 +75,7 @@ record PrincipalNames(List<Rule> rules, String ownRealm, boolean removesHost, bo
   }
 
   /** Empty if no rule applies, or if the first one that does leaves a host or a realm in the short name. */
-  Optional<String> nameOf(String principal) {
+  public Optional<String> nameOf(String principal) {
     Matcher parts = PRINCIPAL.matcher(principal);
     if (!parts.matches()) {
       return Optional.empty();
