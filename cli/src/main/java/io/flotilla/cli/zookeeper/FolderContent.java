@@ -10,10 +10,7 @@ import io.flotilla.zookeeper.tree.ZnodeKind;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Jute;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,14 +56,7 @@ final class FolderContent {
     if (top == null || kindOf(top.stat.getEphemeralOwner()) instanceof ZnodeKind.Ephemeral) {
       throw new CommandFailedException(SavedZnode.describe(move.from(), "ZooKeeper's folder does not have it, or it is ephemeral"));
     }
-    Deque<String> unread = new ArrayDeque<>(List.of(move.from())); // No recursion, because a tree can be very deep.
-    while (!unread.isEmpty()) {
-      String path = unread.pop();
-      DataNode node = source.tree().getNode(path);
-      add(path, node);
-      String prefix = path.equals(Paths.ROOT) ? path : path + "/";
-      node.getChildren().stream().sorted(Comparator.reverseOrder()).forEach(name -> unread.push(prefix + name));
-    }
+    source.tree().visit(move.from(), this::add);
   }
 
   /** Each parent comes before its children. */
@@ -131,7 +121,7 @@ final class FolderContent {
       }
       long ageMillis = kind instanceof ZnodeKind.Ttl(long millis) ? Math.clamp(nowMillis - stat.getMtime(), 0, millis) : 0;
       // On disk, cversion counts only the creates.
-      znodes.add(new SavedZnode(move.targetOf(path), Optional.ofNullable(node.getData()), aclOf(path, node), kind,
+      znodes.add(new SavedZnode(move.targetOf(path), Optional.ofNullable(node.getData()), aclOf(node), kind,
           new Znode.Stamp(stat.getCzxid(), stat.getCtime()), new Znode.Stamp(stat.getMzxid(), stat.getMtime()),
           stat.getVersion(), stat.getAversion(), stat.getCversion(), stat.getPzxid(), ageMillis));
     }
@@ -153,13 +143,8 @@ final class FolderContent {
     return looksLikeTtl && !source.sessions().contains(owner) ? new ZnodeKind.Ttl(ttlMillis) : new ZnodeKind.Ephemeral(owner);
   }
 
-  private List<Acl> aclOf(String path, DataNode node) {
-    List<ACL> entries;
-    try {
-      entries = source.tree().getACL(node);
-    } catch (RuntimeException missing) {
-      throw new CommandFailedException(SavedZnode.describe(path, "its ACL is missing in the snapshot"), missing);
-    }
+  private List<Acl> aclOf(DataNode node) {
+    List<ACL> entries = source.tree().aclOf(node);
     // In ZooKeeper, an empty list allows everything.
     return entries == null || entries.isEmpty() ? Acl.OPEN
         : acls.computeIfAbsent(entries, _ -> List.copyOf(entries.stream().map(this::entryOf).toList()));

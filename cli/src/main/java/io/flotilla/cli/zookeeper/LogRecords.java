@@ -25,7 +25,7 @@ final class LogRecords {
     record Clean() implements Tail {}
 
     /** The start of one more record, as after a crash or an interrupted copy. */
-    record Torn() implements Tail {}
+    record Torn(long position) implements Tail {}
 
     /** An unreadable record at this position, with data after it. */
     record Damaged(long position) implements Tail {}
@@ -51,7 +51,7 @@ final class LogRecords {
     if (hasOnlyZerosFrom(start)) {
       return new Tail.Clean();
     }
-    return isLast(start) ? new Tail.Torn() : new Tail.Damaged(start);
+    return isLast(start) ? new Tail.Torn(start) : new Tail.Damaged(start);
   }
 
   /** A length that is too large covers the later records, so zeros after the record's end are no proof. */

@@ -6,9 +6,11 @@ import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
@@ -28,8 +31,11 @@ import org.apache.zookeeper.server.util.ZxidUtils;
  * get copies. They also skip missing transactions silently, so this class checks that there is no gap.
  */
 final class Replay implements Closeable {
-  /** ZooKeeper's default refuses the large znodes of a server that has raised it. */
-  private static final int MAX_RECORD_BYTES = 256 << 20;
+  /**
+   * ZooKeeper's classes allocate a length of up to twice this before they see a checksum, so a damaged one must fit into the heap.
+   * Their default refuses the large znodes of a server that has raised it.
+   */
+  private static final long MAX_BUFFER_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 16);
   private static final String ADVICE = "Check --log-dir, or use the folder of another server of the ensemble.";
 
   private final ZooKeeperFolder folder;
@@ -37,14 +43,16 @@ final class Replay implements Closeable {
   private final Consumer<String> notes;
   private final Path scratch;
   private final Path copies;
+  /** That of the latest intact snapshot whose logs could not be replayed. */
+  private Optional<CommandFailedException> firstFailure = Optional.empty();
 
   /** {@code zxid} is that of the last transaction. */
-  record Result(DataTree tree, Set<Long> sessions, long zxid) {}
+  record Result(ReplayedTree tree, Set<Long> sessions, long zxid) {}
 
   /** {@code notes} gets sentences for the user. */
   Replay(ZooKeeperFolder folder, boolean mayLackLastWrites, Consumer<String> notes) throws IOException {
     if (System.getProperty("jute.maxbuffer") == null) {
-      System.setProperty("jute.maxbuffer", Integer.toString(MAX_RECORD_BYTES));
+      System.setProperty("jute.maxbuffer", Long.toString(MAX_BUFFER_BYTES));
     }
     this.folder = folder;
     this.mayLackLastWrites = mayLackLastWrites;
@@ -53,30 +61,36 @@ final class Replay implements Closeable {
     copies = Files.createDirectory(scratch.resolve(ZooKeeperFolder.VERSION_FOLDER));
   }
 
-  /** A crash can leave the latest snapshot incomplete. An older one with its logs then gives the same tree. */
+  /** If a snapshot is damaged or its replay fails, an older one with its logs gives the same tree. */
   Result run() throws IOException, InterruptedException {
+    try {
+      return fromAnySnapshot().orElseThrow(() -> new CommandFailedException("%s has no intact snapshot. %s".formatted(folder.snapshotFolder(),
+          "Check that it is the dataDir from zoo.cfg, or use the folder of another server of the ensemble.")));
+    } catch (CommandFailedException last) {
+      throw firstFailure.orElse(last); // ZooKeeper may have purged what the older snapshots need. That is not the cause.
+    }
+  }
+
+  private Optional<Result> fromAnySnapshot() throws IOException, InterruptedException {
     if (folder.logs().isEmpty()) {
       throwUnlessLastWritesMayBeLost(folder.logFolder() + " has no transaction log");
     }
     for (DataFile snapshot : folder.snapshots().reversed()) {
       Optional<Result> result = from(Optional.of(snapshot));
       if (result.isPresent()) {
-        return result.get();
+        return result;
       }
     }
-    if (folder.logs().isEmpty() || !follows(0, folder.logs().getFirst().zxid(), 1)) {
-      throw new CommandFailedException("%s has no intact snapshot. %s".formatted(folder.snapshotFolder(),
-          "Check that it is the dataDir from zoo.cfg, or use the folder of another server of the ensemble."));
-    }
-    return from(Optional.empty()).orElseThrow(); // ZooKeeper 3.4 has no snapshot until its log is long.
+    boolean hasFirstLog = !folder.logs().isEmpty() && follows(0, folder.logs().getFirst().zxid(), 1);
+    return hasFirstLog ? from(Optional.empty()) : Optional.empty(); // ZooKeeper 3.4 has no snapshot until its log is long.
   }
 
-  /** Empty if the snapshot is damaged. */
+  /** Empty if the snapshot is damaged, or if the replay fails. */
   private Optional<Result> from(Optional<DataFile> snapshot) throws IOException, InterruptedException {
     long zxid = snapshot.map(DataFile::zxid).orElse(0L);
     List<DataFile> logs = folder.logsAfter(zxid);
-    notes.accept("Reading %s and %s ...".formatted(snapshot.map(DataFile::name).orElse("no snapshot"),
-        Quantities.count(logs.size(), "log")));
+    String source = snapshot.map(DataFile::name).orElse("no snapshot");
+    notes.accept("Reading %s and %s ...".formatted(source, Quantities.count(logs.size(), "log")));
     copyOnly(Stream.concat(snapshot.stream(), logs.stream()).toList());
     if (snapshot.isPresent() && !SnapStream.isValidSnapshot(copies.resolve(snapshot.get().name()).toFile())) {
       return skip(snapshot.get(), "it is incomplete");
@@ -96,8 +110,12 @@ final class Replay implements Closeable {
         case OutOfMemoryError full -> throw full;
         case LinkageError missing -> throw new CommandFailedException("a library cannot be loaded: " + missing, missing);
         case Throwable cause when run.isInSnapshot() -> skip(snapshot.orElseThrow(), reasonOf(cause));
-        case Throwable cause -> throw new CommandFailedException("a log in %s is damaged after zxid 0x%x: %s. %s"
-            .formatted(folder.logFolder(), run.lastZxid, reasonOf(cause), ADVICE), cause);
+        case Throwable cause -> {
+          notes.accept("The replay from %s has failed: %s.".formatted(source, reasonOf(cause)));
+          firstFailure = firstFailure.or(() -> Optional.of(new CommandFailedException("a log in %s is damaged after zxid 0x%x: %s. %s"
+              .formatted(folder.logFolder(), run.lastZxid, reasonOf(cause), ADVICE), cause)));
+          yield Optional.empty();
+        }
       };
     }
   }
@@ -109,8 +127,13 @@ final class Replay implements Closeable {
       throw new CommandFailedException("%s is damaged at byte %s: data follows a record that cannot be read. %s"
           .formatted(log.path(), position, ADVICE));
     }
-    if (tail instanceof LogRecords.Tail.Torn && log.equals(folder.logs().getLast())) {
-      throwUnlessLastWritesMayBeLost(log.path() + " ends within a record, as after a crash or an interrupted copy");
+    if (tail instanceof LogRecords.Tail.Torn(long position)) {
+      if (log.equals(folder.logs().getLast())) {
+        throwUnlessLastWritesMayBeLost(log.path() + " ends within a record, as after a crash or an interrupted copy");
+      }
+      try (FileChannel copy = FileChannel.open(copies.resolve(log.name()), StandardOpenOption.WRITE)) {
+        copy.truncate(position); // Otherwise ZooKeeper's classes would trust the record's length.
+      }
     }
   }
 
@@ -132,6 +155,9 @@ final class Replay implements Closeable {
       return "it is truncated";
     }
     String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    if (message.startsWith(BinaryInputArchive.UNREASONBLE_LENGTH)) {
+      return "a length must be at most %s, or needs a larger heap (%s)".formatted(Quantities.bytes(2L * BinaryInputArchive.maxBuffer), message);
+    }
     return message.startsWith("Not able to find valid snapshots") ? "its content or its checksum is wrong"
         : message.replace(copies + "/", "");
   }
@@ -145,7 +171,7 @@ final class Replay implements Closeable {
   /** One call of ZooKeeper's classes. */
   private final class Run {
     private final FileTxnSnapLog files = new FileTxnSnapLog(scratch.toFile(), scratch.toFile());
-    private final DataTree tree = new DataTree();
+    private final ReplayedTree tree = new ReplayedTree();
     private final long snapshotZxid;
     private final boolean hasSnapshot;
     private long lastZxid;
@@ -168,6 +194,7 @@ final class Replay implements Closeable {
       if (haveLogsEndedEarlier()) {
         throwUnlessLastWritesMayBeLost("the logs in %s end before snapshot.%x".formatted(folder.logFolder(), snapshotZxid));
       }
+      tree.requireAcls();
       return new Result(tree, sessions.keySet(), lastZxid);
     }
 
@@ -217,7 +244,7 @@ final class Replay implements Closeable {
         throw new InterruptedException();
       }
       try {
-        Files.copy(file.path(), copies.resolve(file.name()));
+        Files.copy(file.path(), copies.resolve(file.name())).toFile().setWritable(true); // The original may be read-only.
       } catch (FileSystemException failure) {
         if (!Files.isReadable(file.path())) {
           throw failure;

@@ -103,6 +103,10 @@ final class ZkImportCommand implements Callable<Integer> {
     try (Replay replay = new Replay(folder, mayLackLastWrites, this::say)) {
       content = new FolderContent(replay.run(), move, state.containerDelayMillis(), System.currentTimeMillis());
     }
+    folder.requireUnchanged();
+    if (content.zxid() > SavedZnode.MAX_ZXID) {
+      throw new CommandFailedException("ZooKeeper's zxid is 0x%x: must be at most 0x%x".formatted(content.zxid(), SavedZnode.MAX_ZXID));
+    }
     if (content.losesQuotas() && !mayLackQuotas) {
       throw new CommandFailedException("The subtree has quotas, which cannot be imported with it. Add --without-quotas, and set them again "
           + "with zkCli's setquota.");

@@ -1,6 +1,7 @@
 package io.flotilla.cli.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.work.CommandFailedException;
@@ -13,10 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
+import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
@@ -27,6 +34,8 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateSessionTxn;
 import org.apache.zookeeper.txn.CreateTTLTxn;
 import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.SetACLTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +56,15 @@ class ReplayTest {
   private Path dataDir;
   private Path files;
   private final List<String> notes = new ArrayList<>();
-  private final DataTree tree = new DataTree();
+  /** Runs when a snapshot has its ACLs, but no znodes yet. */
+  private Callable<?> duringSnapshot = () -> null;
+  private final DataTree tree = new DataTree() {
+    @Override
+    public void serializeNodes(OutputArchive archive) throws IOException {
+      assertThatCode(duringSnapshot::call).doesNotThrowAnyException();
+      super.serializeNodes(archive);
+    }
+  };
   private final ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
 
   @BeforeEach
@@ -80,10 +97,7 @@ class ReplayTest {
   @ParameterizedTest
   @ValueSource(strings = {"gz", "snappy"})
   void aCompressedSnapshotIsRead(String method) throws Exception {
-    try (OutputStream file = Files.newOutputStream(files.resolve("snapshot.4." + method));
-        OutputStream out = method.equals("gz") ? new GZIPOutputStream(file) : new SnappyOutputStream(file)) {
-      Files.copy(files.resolve("snapshot.4"), out);
-    }
+    compress(method);
     delete("snapshot.4", "snapshot.2", "log.1", "log.3");
 
     assertWhole(read(dataDir, Optional.empty()));
@@ -99,6 +113,82 @@ class ReplayTest {
         .anyMatch(note -> note.startsWith("snapshot.2 is damaged"));
     delete("log.1");
     assertRefused(dataDir, "has no intact snapshot");
+  }
+
+  @Test
+  void aSnapshotMayLackTheAclThatAZnodeGotMeanwhile() throws Exception {
+    saveWhile(log -> {
+      append(log, 7, ZooDefs.OpCode.setData, new SetDataTxn("/n1", null, 1));
+      append(log, 8, ZooDefs.OpCode.setACL, new SetACLTxn("/n1", aclOf("ann"), 1));
+    });
+    delete("snapshot.2", "snapshot.4", "log.1", "log.3");
+
+    assertThat(usersOf(read(dataDir, Optional.empty()))).containsEntry("/n1", "ann");
+  }
+
+  /** The server has given out an ACL's number before. So a replay numbers the new ACLs differently. */
+  @Test
+  void eachZnodeKeepsItsOwnAclIfItWasCreatedDuringTheSnapshot() throws Exception {
+    tree.setACL("/n1", aclOf("gone"), 1);
+    tree.setACL("/n1", OPEN, 2);
+    saveWhile(log -> {
+      create(log, 7, "/ann", aclOf("ann"), false);
+      create(log, 8, "/bob", aclOf("bob"), false);
+    });
+    delete("snapshot.2", "snapshot.4", "log.1", "log.3");
+
+    assertThat(usersOf(read(dataDir, Optional.empty()))).containsEntry("/ann", "ann").containsEntry("/bob", "bob");
+  }
+
+  @Test
+  void anOlderSnapshotIsTriedIfAnAclIsMissingAfterTheReplay() throws Exception {
+    saveWhile(_ -> tree.setACL("/n1", aclOf("in no log"), 1));
+
+    assertWhole(read(dataDir, Optional.empty()));
+    assertThat(notes).anyMatch(note -> note.contains("snapshot.6") && note.contains("znode '/n1': its ACL is missing"));
+    delete("snapshot.2", "snapshot.4", "log.1", "log.3");
+    assertRefused(dataDir, "znode '/n1': its ACL is missing");
+  }
+
+  /** Any four bytes of a file become a number that could be a length or a count. */
+  @ParameterizedTest
+  @ValueSource(strings = {"snapshot.4", "snapshot.4.gz", "snapshot.4.snappy", "log.5"})
+  void aFolderWithAnyWrongNumberIsReadWholeOrRefused(String name) throws Exception {
+    if (!Files.exists(files.resolve(name))) {
+      compress(name.substring(name.lastIndexOf('.') + 1));
+      delete("snapshot.4");
+    }
+    byte[] intact = Files.readAllBytes(files.resolve(name));
+    Random random = new Random(1);
+    for (int position = 0; position <= Math.min(intact.length - Integer.BYTES, 250); position += 1 + random.nextInt(8)) {
+      int number = List.of(random.nextInt(), random.nextInt(1 << 29), random.nextInt(1_000), -1).get(random.nextInt(4));
+      Files.write(files.resolve(name), ByteBuffer.wrap(intact.clone()).putInt(position, number).array());
+      try {
+        assertWhole(read(dataDir, Optional.empty()));
+      } catch (CommandFailedException refused) {
+        assertThat(name).as("an older snapshot replaces a damaged one: %s", refused).isEqualTo("log.5");
+      }
+    }
+  }
+
+  @Test
+  void aSnappyBlockThatClaimsTwoGigabytesIsNotUnpacked() throws Exception {
+    compress("snappy");
+    delete("snapshot.4");
+    byte[] bytes = Files.readAllBytes(files.resolve("snapshot.4.snappy"));
+    Files.write(files.resolve("snapshot.4.snappy"), ByteBuffer.wrap(bytes).put(20, HexFormat.of().parseHex("f0ffffff07")).array());
+
+    assertWhole(read(dataDir, Optional.empty()));
+    assertThat(notes).anyMatch(note -> note.startsWith("snapshot.4.snappy is damaged"));
+  }
+
+  @Test
+  void theLengthOfATornRecordIsNotAllocated() throws Exception {
+    int second = afterRecord("log.5", FIRST_RECORD);
+    byte[] log = Files.readAllBytes(files.resolve("log.5"));
+    Files.write(files.resolve("log.5"), ByteBuffer.wrap(log).putInt(second + Long.BYTES, Integer.MAX_VALUE).array());
+
+    assertLacksLastWrites("log.5 ends within a record", 5);
   }
 
   @Test
@@ -220,6 +310,39 @@ class ReplayTest {
         .containsExactly("/ttl", new ZnodeKind.Ttl(60_000), NOW_MILLIS - 1_000, Optional.empty());
     assertThat(content.warnings(1 << 20)).singleElement().asString().contains("ldap");
     assertThat(content.warnings(100)).anyMatch(warning -> warning.startsWith("Clients cannot list the children of znode '/':"));
+  }
+
+  private void compress(String method) throws IOException {
+    try (OutputStream file = Files.newOutputStream(files.resolve("snapshot.4." + method));
+        OutputStream out = method.equals("gz") ? new GZIPOutputStream(file) : new SnappyOutputStream(file)) {
+      Files.copy(files.resolve("snapshot.4"), out);
+    }
+  }
+
+  private interface Writes {
+    void appendTo(FileTxnSnapLog log) throws Exception;
+  }
+
+  /** Writes {@code snapshot.6}. */
+  private void saveWhile(Writes writes) throws IOException {
+    FileTxnSnapLog log = new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile());
+    duringSnapshot = () -> {
+      writes.appendTo(log);
+      return null;
+    };
+    log.save(tree, sessions, false);
+    log.close();
+    if (Files.exists(files.resolve("log.7"))) {
+      cut("log.7", 1_000);
+    }
+  }
+
+  private static List<ACL> aclOf(String user) {
+    return List.of(new ACL(ZooDefs.Perms.ALL, new Id("sasl", user)));
+  }
+
+  private static Map<String, String> usersOf(FolderContent content) {
+    return content.znodes().stream().collect(Collectors.toMap(SavedZnode::path, znode -> znode.acl().getFirst().identity().id()));
   }
 
   private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {
