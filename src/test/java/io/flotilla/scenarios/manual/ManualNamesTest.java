@@ -35,7 +35,7 @@ class ManualNamesTest {
       "AOTCompileEagerly", "Tier2ProfileDelayFactor", // the JVM
       "AppendingTransformer", "AsyncAppender", "neverBlock", "EventSourcedBehavior", "TreePMap", // libraries
       "KeepAliveLockProvider", "lockAtLeastFor", "pure-sasl", "url-connection-client",
-      "Downgrade", "RangeStream", "etcdHighCommitDurations", "SessionClosedRequireAuth", // etcd and ZooKeeper
+      "Downgrade", "RangeStream", "digestAlg", "etcdHighCommitDurations", "SessionClosedRequireAuth", // etcd and ZooKeeper
       "CanonicalRequestBytes", "StringToSignBytes", "Language", "strict-origin", // S3 and HTTP
       "etcd.external", "requiredDuringSchedulingIgnoredDuringExecution", "ReadWritePaths", // Kubernetes and systemd
       "tls.issuer.name", "flotilla-metrics", // the Helm chart

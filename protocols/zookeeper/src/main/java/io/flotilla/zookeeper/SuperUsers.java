@@ -15,7 +15,8 @@ final class SuperUsers {
   private static final String KEY = ZooKeeperSettings.BLOCK + ".super-users";
   /** An option {@code -D} can only give a text. The subject of a certificate has commas of its own. */
   private static final Pattern SEPARATOR = Pattern.compile(",(?=\\s*\\w+:)");
-  private static final Pattern DIGEST = Pattern.compile("[^:]*:[A-Za-z0-9+/]{27}=");
+  /** The hash has 128, 160, 224, 256, 384 or 512 bits. */
+  private static final Pattern DIGEST = Pattern.compile("[^:]*:(B{22}==|B{27}=|B{38}==|B{43}=|B{64}|B{86}==)".replace("B", "[A-Za-z0-9+/]"));
 
   private SuperUsers() {}
 
@@ -27,7 +28,7 @@ final class SuperUsers {
     List<Identity> identities = new ArrayList<>();
     for (Object entry : entries) {
       identities.add(parse(String.valueOf(entry).strip()).orElseThrow(() -> new IllegalArgumentException(
-          "%s, entry %d: must be sasl:NAME, x509:SUBJECT, ip:ADDRESS or digest:NAME:HASH, with the Base64 of the SHA-1 of NAME:PASSWORD"
+          "%s, entry %d: must be sasl:NAME, x509:SUBJECT, ip:ADDRESS or digest:NAME:HASH, with the Base64 of the hash of NAME:PASSWORD"
               .formatted(KEY, identities.size() + 1))));
     }
     return identities;

@@ -49,6 +49,13 @@ class ZooKeeperSettingsTest {
         new Identity("x509", "CN=admin,O=Shop"), new Identity("ip", "10.0.0.0/8"), new Identity("digest", "super:D/InIHSb7yEEbrWz8b9l71RjZJU="));
   }
 
+  @Test
+  void aSuperUsersDigestMayBeOfAnotherAlgorithm() {
+    String id = "super:" + "A".repeat(43) + "=";
+
+    assertThat(read("super-users = \"digest:%s\"".formatted(id), 65_536).gateway().superUsers()).containsExactly(new Identity("digest", id));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"digest:admin:secret", "secret", "sasl:", "world:anyone", "ip:secret", "x509:secret"})
   void aWrongSuperUserIsNotShown(String entry) {

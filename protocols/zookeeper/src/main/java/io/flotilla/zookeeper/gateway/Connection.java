@@ -195,7 +195,9 @@ final class Connection {
       noteActivity(); // The node itself keeps the pings out.
     }
     long nowNanos = gateway.nanos();
-    if (nowNanos - heardNanos > timeout.toNanos()) {
+    if (gateway.feed.isStuck(serving.batches(), patience())) {
+      close(CloseReason.SLOW_READER);
+    } else if (nowNanos - heardNanos > timeout.toNanos()) {
       close(CloseReason.SILENT);
     } else if (serving.batches().isOverdue(nowNanos) || isSessionInDanger(serving)) {
       close(CloseReason.NO_ANSWER);

@@ -5,13 +5,14 @@ import io.flotilla.traffic.Refusal;
 import io.flotilla.traffic.ServedRequest;
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
 import io.flotilla.zookeeper.tree.Caller;
+import io.flotilla.zookeeper.tree.DigestForm;
+import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Jute;
 import io.flotilla.zookeeper.wire.Request;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +37,11 @@ final class Credentials {
 
   private final GatewaySettings settings;
   private final ClientSocket socket;
+  private final DigestAliases aliases = new DigestAliases();
+  private List<Identity> identities;
+  /** With the aliases that the tree needs. */
   private Caller caller;
+  private Caller withAllAliases;
   private String unprovenUser = "";
   /** A digest with a password from the file proves this user. It never grants the identity of the scheme sasl. */
   private Optional<User> digestUser = Optional.empty();
@@ -45,7 +50,8 @@ final class Credentials {
   Credentials(GatewaySettings settings, ClientSocket socket) {
     this.settings = settings;
     this.socket = socket;
-    caller = callerOf(socket.identities());
+    identities = socket.identities();
+    updateCallers();
   }
 
   static byte[] hash(String algorithm, byte[] secret) {
@@ -60,8 +66,19 @@ final class Credentials {
     return caller;
   }
 
+  boolean mayRead(List<Acl> acl) {
+    return (withAllAliases.permissionsIn(acl) & Acl.READ) != 0;
+  }
+
+  /** From now on, the caller has its aliases of these forms. Returns false if it lacks one. */
+  boolean useAliases(List<DigestForm> forms) {
+    boolean hasAll = aliases.need(forms);
+    updateCallers();
+    return hasAll;
+  }
+
   User user() {
-    return digestUser.orElseGet(() -> settings.userOf(caller.identities()));
+    return digestUser.orElseGet(() -> settings.userOf(identities));
   }
 
   boolean isAdmitted() {
@@ -100,8 +117,9 @@ final class Credentials {
     if (colon >= 0) {
       maybeLogIn(user, text.substring(colon + 1));
     }
-    byte[] hash = hash("SHA-1", text.getBytes(StandardCharsets.UTF_8));
-    return add(new Identity(Identity.DIGEST, user + ":" + Base64.getEncoder().encodeToString(hash)), NO_BODY);
+    byte[] login = text.getBytes(StandardCharsets.UTF_8);
+    aliases.add(user, login);
+    return add(new Identity(Identity.DIGEST, DigestAliases.idOf("SHA-1", user, login)), NO_BODY);
   }
 
   private void maybeLogIn(String name, String password) {
@@ -132,21 +150,24 @@ final class Credentials {
   }
 
   private Outcome add(Identity identity, byte[] body) {
-    List<Identity> all = Stream.concat(caller.identities().stream(), Stream.of(identity)).distinct().toList();
+    List<Identity> all = Stream.concat(identities.stream(), Stream.of(identity)).distinct().toList();
     if (all.stream().mapToLong(Identity::sizeBytes).sum() > MAX_BYTES) {
       return new Refused(new Refusal.Cause(Refusal.Kind.LIMIT,
           "the identities of a connection must take at most %s bytes".formatted(MAX_BYTES)));
     }
-    caller = callerOf(all);
+    identities = all;
+    updateCallers();
     return new Accepted(body);
   }
 
-  private Caller callerOf(List<Identity> identities) {
-    Caller ordinary = new Caller(identities, false);
-    return new Caller(identities, settings.superUsers().stream().anyMatch(ordinary::is));
+  private void updateCallers() {
+    Caller ordinary = new Caller(Stream.concat(identities.stream(), aliases.all()).toList(), false);
+    boolean isSuperUser = settings.superUsers().stream().anyMatch(ordinary::is);
+    withAllAliases = new Caller(ordinary.identities(), isSuperUser);
+    caller = new Caller(Stream.concat(identities.stream(), aliases.needed()).toList(), isSuperUser);
   }
 
   private boolean has(String scheme) {
-    return caller.identities().stream().anyMatch(identity -> identity.scheme().equals(scheme));
+    return identities.stream().anyMatch(identity -> identity.scheme().equals(scheme));
   }
 }

@@ -22,7 +22,12 @@ final class EventMemory {
     usedBytes -= REFERENCE_BYTES + (--notice.holders == 0 ? notice.sizeBytes() : 0);
   }
 
-  /** Events cannot wait for room. So above the limit, the connections that hold the most are closed. */
+  /** A connection that holds events then gets no more. The other half is for the connections that keep up. */
+  boolean isScarce() {
+    return usedBytes > limitBytes / 2;
+  }
+
+  /** Each connection may take one event, however large. So above the limit, the connections that hold the most are closed. */
   void enforceLimit(Collection<Connection> connections) {
     if (usedBytes <= limitBytes) {
       return;

@@ -2,13 +2,14 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.zookeeper.tree.Position;
-import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Pulls the tree's changes in order, while the gateway has connections. They usually come from the node's own replica. The node's
@@ -19,15 +20,18 @@ final class Feed {
 
   private final TreeCalls tree;
   private final Subscriptions subscriptions;
+  private final Stragglers stragglers;
   /** The connections whose answers wait for the feed. */
   private final Set<RequestBatches> waiting = new LinkedHashSet<>();
   private Optional<Position> position = Optional.empty();
   private boolean isAsking;
+  private boolean isCatchingUp;
   private long newestZxid;
 
-  Feed(TreeCalls tree, Subscriptions subscriptions) {
+  Feed(TreeCalls tree, Subscriptions subscriptions, LongSupplier clock) {
     this.tree = tree;
     this.subscriptions = subscriptions;
+    stragglers = new Stragglers(subscriptions, clock);
   }
 
   /** Starts at the zxid of a handshake, unless the feed is running. */
@@ -47,17 +51,19 @@ final class Feed {
       }
       Position asked = position.get();
       isAsking = true;
-      tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LONG_UNCONFIRMED_QUERY, LIMIT, outcome -> onFirstOutcome(asked, outcome));
+      ask(asked, outcome -> onOutcome(asked, outcome));
     }
   }
 
   /** A follower that has installed a snapshot lacks the changes before it. The leader may still have them. */
-  private void onFirstOutcome(Position asked, TreeOutcome outcome) {
-    if (outcome instanceof TreeOutcome.Replied(TreeReply.Forgotten _) && !subscriptions.isEmpty()) {
-      tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LEADER_QUERY, LIMIT, ofLeader -> onOutcome(asked, ofLeader));
-    } else {
-      onOutcome(asked, outcome);
-    }
+  private void ask(Position asked, Consumer<TreeOutcome> handler) {
+    tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LONG_UNCONFIRMED_QUERY, LIMIT, outcome -> {
+      if (outcome instanceof TreeOutcome.Replied(TreeReply.Forgotten _) && !subscriptions.isEmpty()) {
+        tree.ask(new TreeQuery.ChangesAfter(asked), Kind.LEADER_QUERY, LIMIT, handler);
+      } else {
+        handler.accept(outcome);
+      }
+    });
   }
 
   /** After a failure, or without any watches, the next tick asks again. That saves a message for each write. */
@@ -65,7 +71,7 @@ final class Feed {
     isAsking = false;
     if (outcome instanceof TreeOutcome.Replied(TreeReply reply)) {
       if (position.equals(Optional.of(asked))) {
-        advance(reply);
+        advance(asked, reply);
       }
       if (!subscriptions.isEmpty()) {
         maybeAsk();
@@ -73,13 +79,11 @@ final class Feed {
     }
   }
 
-  private void advance(TreeReply reply) {
+  private void advance(Position from, TreeReply reply) {
     Set<RequestBatches> concerned = new LinkedHashSet<>(waiting);
     waiting.clear();
     if (reply instanceof TreeReply.Page(var changes, var next)) {
-      for (TreeChange change : changes) {
-        concerned.addAll(subscriptions.publish(change));
-      }
+      concerned.addAll(stragglers.publishToOthers(from, changes));
       position = Optional.of(next);
     } else if (reply instanceof TreeReply.Forgotten(long zxid)) {
       // Their clients reconnect and set their watches again, which compares them with the tree.
@@ -89,13 +93,51 @@ final class Feed {
     concerned.forEach(RequestBatches::proceed);
   }
 
+  /** One page at a time, so that the pages of many stragglers cannot fill the heap. */
+  void maybeCatchUp() {
+    if (!isCatchingUp) {
+      stragglers.nextToAsk().ifPresent(asked -> {
+        isCatchingUp = true;
+        ask(asked, outcome -> onEarlierPage(asked, outcome));
+      });
+    }
+  }
+
+  /** After a failure, the next tick asks again. */
+  private void onEarlierPage(Position asked, TreeOutcome outcome) {
+    if (outcome instanceof TreeOutcome.Replied(TreeReply.Page page) && position.isPresent()) {
+      stragglers.catchUp(asked, page, position.get()).forEach(RequestBatches::proceed);
+    } else if (outcome instanceof TreeOutcome.Replied(TreeReply.Forgotten _)) {
+      stragglers.onForgotten(asked);
+    }
+    isCatchingUp = false;
+    if (outcome instanceof TreeOutcome.Replied) {
+      maybeCatchUp();
+    }
+  }
+
+  /** The connection may have room for events again. */
+  void onProgress(RequestBatches connection) {
+    if (isBehind(connection) && connection.hasRoomForEvents()) {
+      maybeCatchUp();
+    }
+  }
+
+  boolean isBehind(RequestBatches connection) {
+    return stragglers.positionOf(connection).isPresent();
+  }
+
+  boolean isStuck(RequestBatches connection, Duration limit) {
+    return stragglers.isStuck(connection, limit);
+  }
+
   void noteAnswer(long zxid) {
     newestZxid = Math.max(newestZxid, zxid);
   }
 
-  /** Whether all changes up to the zxid have been published. If not, the connection proceeds after the next page. */
+  /** Whether all changes up to the zxid have been published to the connection. If not, the connection proceeds after the next page. */
   boolean hasReached(long zxid, RequestBatches asker) {
-    boolean hasReached = position.orElseThrow().zxid() >= zxid;
+    boolean hasReached = stragglers.positionOf(asker).orElseGet(position::orElseThrow).zxid() >= zxid;
     if (!hasReached) {
       waiting.add(asker);
     }
@@ -105,6 +147,7 @@ final class Feed {
 
   void forget(RequestBatches closed) {
     waiting.remove(closed);
+    stragglers.remove(closed);
   }
 
   long lag() {

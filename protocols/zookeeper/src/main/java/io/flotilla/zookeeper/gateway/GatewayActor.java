@@ -118,6 +118,7 @@ final class GatewayActor implements TreeCalls {
       timers.cancel(Tick.INSTANCE);
     } else {
       gatewayContext.feed.maybeAsk();
+      gatewayContext.feed.maybeCatchUp();
     }
     status.accept(new Gateway.Status(connections.size(), gatewayContext.subscriptions.count(), gatewayContext.feed.lag()));
   }

@@ -44,7 +44,7 @@ final class GatewayContext {
     this.throttle = throttle;
     this.soon = soon;
     subscriptions = new Subscriptions(settings.watches());
-    feed = new Feed(tree, subscriptions);
+    feed = new Feed(tree, subscriptions, clock);
     renewals = new Renewals(tree, clock);
     writeBatcher = new WriteBatcher(soon);
     largeReads = new LargeReads(tree, random, settings.maxHeldBytes());

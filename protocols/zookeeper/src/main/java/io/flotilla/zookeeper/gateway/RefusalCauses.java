@@ -37,6 +37,9 @@ public final class RefusalCauses {
       "the client has only a digest, whose name and password are not in the file", SASL_USERS);
   static final Refusal.Cause NO_CERTIFICATE = new Refusal.Cause(CREDENTIALS,
       "the client asks for the scheme x509, but has presented no certificate", "flotilla.zookeeper.tls.client-ca");
+  static final Refusal.Cause NO_ALIAS = new Refusal.Cause(LIMIT,
+      "an ACL has a digest of this user that is not of SHA-1, so the login must have at most %s bytes, and be among the connection's first ones"
+          .formatted(DigestAliases.MAX_LOGIN_BYTES));
   static final Refusal.Cause GROUP_IS_FULL = new Refusal.Cause(LIMIT,
       "the group %s is full; delete znodes, or give its nodes more heap or disk space".formatted(TreeClient.GROUP),
       "flotilla.raft.max-state-size");

@@ -1,9 +1,9 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.zookeeper.tree.Answer;
+import io.flotilla.zookeeper.tree.DigestForm;
 import io.flotilla.zookeeper.tree.Run;
 import io.flotilla.zookeeper.tree.TreeReply;
-import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Jute;
@@ -29,7 +29,6 @@ import org.apache.zookeeper.proto.SetSASLResponse;
  * </ol>
  */
 final class RequestBatches {
-  private static final long MAX_UNSENT_BYTES = 8 << 20;
   private static final byte[] NO_BODY = new byte[0];
   /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
   private static final byte[] NO_SASL_TOKEN = new Jute.Writer().write(new SetSASLResponse(null)).take();
@@ -47,8 +46,6 @@ final class RequestBatches {
   @SuppressWarnings("JdkObsolete")
   private final Deque<Notice> queued = new LinkedList<>();
   private long queuedBytes;
-  /** The size of the last request batch's answers. Its client is no slow reader while it reads them. */
-  private long lastAnswerBytes;
   private Optional<InProgress> run = Optional.empty();
   /** The zxid in the last answer. The gateway's own answers repeat it. */
   private long lastZxid;
@@ -91,6 +88,7 @@ final class RequestBatches {
       outbox.maybeFlush();
     }
     memory.onOutboxChanged(outbox.answerBytes());
+    gateway.feed.onProgress(this);
     if (connection.isClientGone() && requests.isEmpty()) {
       close(CloseReason.DISCONNECTED);
     }
@@ -200,11 +198,23 @@ final class RequestBatches {
       gateway.feed.noteAnswer(answers.getLast().zxid());
       connection.reports().onAnswers(batch, answers);
       onAnswers(answers);
+    } else if (outcome instanceof TreeOutcome.Replied(TreeReply.NeedsAliases(var forms))) {
+      sendAgainWithAliases(forms);
     } else if (outcome instanceof TreeOutcome.Full && !isClosingSession()) {
       connection.reports().onRefused(RefusalCauses.GROUP_IS_FULL);
       onAnswers(Collections.nCopies(requestCount, Answer.withoutBody(lastZxid, ErrorCode.QUOTA_EXCEEDED)));
     } else {
       connection.closeFor(outcome);
+    }
+  }
+
+  private void sendAgainWithAliases(List<DigestForm> forms) {
+    if (credentials.useAliases(forms)) {
+      endRun();
+      proceed();
+    } else {
+      connection.reports().onRefused(RefusalCauses.NO_ALIAS);
+      close(CloseReason.NOT_AUTHENTICATED);
     }
   }
 
@@ -214,6 +224,7 @@ final class RequestBatches {
       return;
     }
     run = run.map(sent -> new InProgress(sent.kind(), sent.deadlineNanos(), answers));
+    fireQueuedBeforeAnswers();
     proceed();
   }
 
@@ -231,9 +242,7 @@ final class RequestBatches {
   }
 
   private void deliver(InProgress answered) {
-    lastAnswerBytes = 0;
     for (Answer answer : answered.answers()) {
-      lastAnswerBytes += answer.body().length;
       fireQueuedUpTo(answer.zxid());
       deliver(requests.removeFirst(), answer);
     }
@@ -242,6 +251,10 @@ final class RequestBatches {
       close(CloseReason.SESSION_CLOSED);
       return;
     }
+    endRun();
+  }
+
+  private void endRun() {
     fireQueuedUpTo(Long.MAX_VALUE);
     watches.endRun();
     run = Optional.empty();
@@ -276,11 +289,35 @@ final class RequestBatches {
       queued.addLast(notice);
       queuedBytes += notice.frame().length;
       gateway.eventMemory.hold(notice);
+      fireQueuedBeforeAnswers();
     } else {
       fire(notice);
     }
-    if (queuedBytes + outbox.unsentBytes() > MAX_UNSENT_BYTES + lastAnswerBytes) {
-      close(CloseReason.SLOW_READER);
+  }
+
+  /** Once the answers have arrived, the queue does not count. It empties only if the feed goes on to their last zxid. */
+  boolean hasRoomForEvents() {
+    long blockedBytes = hasAnswers() ? 0 : queuedBytes;
+    boolean holdsScarceMemory = blockedBytes + outbox.eventBytes() > 0 && gateway.eventMemory.isScarce();
+    return blockedBytes + outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && !holdsScarceMemory;
+  }
+
+  /** Returns whether there is room for an event, if necessary after the earlier ones have gone to the socket. */
+  boolean maybeMakeRoomForEvent() {
+    if (!hasRoomForEvents()) {
+      outbox.maybeFlush();
+    }
+    return hasRoomForEvents();
+  }
+
+  private boolean hasAnswers() {
+    return run.isPresent() && !run.get().answers().isEmpty();
+  }
+
+  /** Otherwise all events of a burst would wait here until the feed has reached the answers. */
+  private void fireQueuedBeforeAnswers() {
+    if (hasAnswers()) {
+      fireQueuedUpTo(run.get().answers().getFirst().zxid());
     }
   }
 
@@ -295,7 +332,7 @@ final class RequestBatches {
 
   /** Without READ, a one-time watch ends silently. */
   private void fire(Notice notice) {
-    if (watches.fire(notice) && (credentials.caller().permissionsIn(notice.change().acl()) & Acl.READ) != 0) {
+    if (watches.fire(notice) && credentials.mayRead(notice.change().acl())) {
       outbox.addEvent(notice);
     }
   }
@@ -318,8 +355,10 @@ final class RequestBatches {
     return run.isPresent() && run.get().kind() == Waiting.Kind.CLOSE;
   }
 
+  /** An answer is not late while its client still reads the events before it. */
   boolean isOverdue(long nowNanos) {
-    return run.isPresent() && nowNanos - run.get().deadlineNanos() > 0;
+    boolean waitsForClient = hasAnswers() && gateway.feed.isBehind(this);
+    return run.isPresent() && nowNanos - run.get().deadlineNanos() > 0 && !waitsForClient;
   }
 
   void close(CloseReason reason) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Which connections have a watch, or are about to get it. */
 final class Subscriptions {
@@ -72,8 +73,8 @@ final class Subscriptions {
     return path.chars().allMatch(character -> character <= LAST_NARROW_CHAR) ? path.length() : 2L * path.length();
   }
 
-  /** Passes a change to each connection that it concerns, once. Returns these connections. */
-  Set<RequestBatches> publish(TreeChange change) {
+  /** Passes a change to each connection that it concerns and that takes it, once. Returns these connections. */
+  Set<RequestBatches> publish(TreeChange change, Predicate<RequestBatches> takes) {
     List<Watch> fired = new ArrayList<>();
     Set<RequestBatches> concerned = new LinkedHashSet<>();
     for (Watch watch : Watch.firedBy(change.type(), change.path(), recursiveByLength::containsKey)) {
@@ -83,6 +84,7 @@ final class Subscriptions {
         concerned.addAll(found);
       }
     }
+    concerned.removeIf(takes.negate());
     if (!concerned.isEmpty()) {
       Notice notice = new Notice(change, fired, Frames.event(change.zxid(), change.type(), change.path()));
       concerned.forEach(subscriber -> subscriber.onNotice(notice));

@@ -3,9 +3,9 @@
  *
  * <p>Begin with {@code Connection}, which watches the time limits.
  * {@code RequestBatches} then sends the client's requests to the tree, one request batch at a time, and puts answers and events in the
- * order of their zxids. {@code Feed} brings the changes, and {@code Subscriptions} says which connections they concern. {@code Outbox}
- * holds frames back until {@code Renewals} has proved that the session is alive. {@code WriteBatcher} lets the writes of all
- * connections leave together.
+ * order of their zxids. {@code Feed} brings the changes, and {@code Subscriptions} says which connections they concern.
+ * {@code Stragglers} gives them later to the connections that had no room. {@code Outbox} holds frames back until {@code Renewals} has
+ * proved that the session is alive. {@code WriteBatcher} lets the writes of all connections leave together.
  *
  * <p>{@code WriteCalls} sends the writes, with the small reads between them. {@code ReadCall} gets the answers to other reads, and
  * {@code LargeReads} those that come in pieces. {@code HeldAnswers} and {@code EventMemory} limit what all connections hold back.

@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.tree;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The identities of a connection.
@@ -28,6 +29,12 @@ public record Caller(List<Identity> identities, boolean isSuperUser) {
     if (named.scheme().equals(Identity.IP)) {
       return identities.stream().anyMatch(own -> own.scheme().equals(Identity.IP) && AddressRange.contains(named.id(), own.id()));
     }
-    return named.equals(Identity.ANYONE) || identities.contains(named);
+    return named.equals(Identity.ANYONE) || identities.contains(named)
+        || (named.scheme().equals(Identity.DIGEST) && identities.contains(new Identity(Identity.DIGEST_ALIAS, named.id())));
+  }
+
+  /** One identity for each login. */
+  Stream<Identity> withoutAliases() {
+    return identities.stream().filter(own -> !own.scheme().equals(Identity.DIGEST_ALIAS));
   }
 }

@@ -31,10 +31,26 @@ final class ChangeLog {
   private long largeZxid;
   /** All changes after this zxid are here. */
   private long forgottenUpTo;
+  /** The tree's size, and its highest one in this and in the previous half of {@link #EXCESS_MILLIS}. */
+  private long treeBytes;
+  private long peakBytes;
+  private long previousPeakBytes;
+  private long period;
 
   ChangeLog(long capacityBytes, long zxid) {
     this.capacityBytes = capacityBytes;
     forgottenUpTo = zxid;
+  }
+
+  void noteTreeSize(long bytes, long timeMillis) {
+    long current = timeMillis / (EXCESS_MILLIS / 2);
+    if (current != period) {
+      previousPeakBytes = current == period + 1 ? peakBytes : 0;
+      peakBytes = 0;
+      period = current;
+    }
+    treeBytes = bytes;
+    peakBytes = Math.max(peakBytes, bytes);
   }
 
   void addAll(List<TreeChange> changes, long timeMillis) {
@@ -55,10 +71,14 @@ final class ChangeLog {
     }
   }
 
-  /** One large zxid does not count for a while. Otherwise the end of a large session or import would cut off the gateways. */
+  /**
+   * For a while, the changes may also fill the memory that the tree has freed, or one large zxid does not count. Otherwise the end of
+   * many sessions, of a large one or of an import would cut off the gateways. A tree of a steady size frees nothing.
+   */
   private long excessBytes(long timeMillis) {
     Changes large = byZxid.get(largeZxid);
-    return large != null && timeMillis - large.timeMillis <= EXCESS_MILLIS ? large.sizeBytes : 0;
+    long largeBytes = large != null && timeMillis - large.timeMillis <= EXCESS_MILLIS ? large.sizeBytes : 0;
+    return Math.max(largeBytes, Math.max(peakBytes, previousPeakBytes) - treeBytes);
   }
 
   /** The next page, or empty if the tree is not beyond the position. */

@@ -18,7 +18,7 @@ final class Imports {
     this.tree = tree;
   }
 
-  TreeReply apply(TreeCommand.ImportStep command) {
+  TreeReply apply(TreeCommand.ImportStep command, int level) {
     boolean begins = command instanceof TreeCommand.BeginImport || command instanceof TreeCommand.BeginSubtreeImport;
     if (!begins && command.attempt() != tree.attempt.number()) {
       return new TreeReply.ImportRefused("the import %s is not the latest one, which is %s"
@@ -28,7 +28,7 @@ final class Imports {
       case TreeCommand.BeginImport begin        -> begin(begin);
       case TreeCommand.BeginSubtreeImport begin -> beginSubtree(begin);
       case TreeCommand.ImportPage page          -> load(page);
-      case TreeCommand.FinishImport finish      -> finish(finish);
+      case TreeCommand.FinishImport finish      -> finish(finish, level);
       case TreeCommand.GiveUpImport _           -> giveUp();
     };
   }
@@ -158,7 +158,7 @@ final class Imports {
   }
 
   /** The zxid always rises. Otherwise a feed could be beyond the tree, and two states could have the same zxid. */
-  private TreeReply finish(TreeCommand.FinishImport finish) {
+  private TreeReply finish(TreeCommand.FinishImport finish, int level) {
     ImportAttempt attempt = tree.attempt;
     if (attempt.phase() == ImportPhase.GIVEN_UP) {
       return hasEnded();
@@ -171,7 +171,7 @@ final class Imports {
       return new TreeReply.Malformed("zxid = %s: must be from 0 to %s".formatted(finish.zxid(), SavedZnode.MAX_ZXID));
     }
     if (tree.subtree.isPresent()) {
-      return finishSubtree(tree.subtree.get(), Math.max(finish.zxid(), attempt.highestZxid() + 1));
+      return finishSubtree(tree.subtree.get(), Math.max(finish.zxid(), attempt.highestZxid() + 1), level);
     }
     if (attempt.isLoading()) {
       tree.replaceZnodes(tree.imported, Math.max(tree.zxid() + 1, Math.max(finish.zxid(), attempt.highestZxid())));
@@ -180,13 +180,16 @@ final class Imports {
     return state();
   }
 
-  private TreeReply finishSubtree(StagedSubtree subtree, long zxid) {
+  private TreeReply finishSubtree(StagedSubtree subtree, long zxid, int level) {
     Optional<String> obstacle = tree.imported.count() == 0 ? Optional.of("the import has no znodes")
         : subtree.obstacleIn(tree, tree.imported.amountOf(subtree.target()));
     if (obstacle.isPresent()) {
       return new TreeReply.ImportRefused(obstacle.get());
     }
     subtree.moveInto(tree, zxid);
+    if (level >= TreeSnapshot.ImportZxid.LEVEL) {
+      tree.noteImport(subtree.target());
+    }
     end(ImportPhase.FINISHED);
     return state();
   }

@@ -25,7 +25,7 @@ final class LargeAnswers {
     this.maxAnswerBytes = Math.clamp(maxAnswerBytes, 0, Integer.MAX_VALUE);
   }
 
-  TreeReply read(Tree tree, TreeQuery.ReadPiece query) {
+  TreeReply read(Tree tree, int level, TreeQuery.ReadPiece query) {
     Kept kept = byToken.remove(query.token());
     if (kept != null) {
       return pieceOf(kept.answer(), query);
@@ -35,7 +35,7 @@ final class LargeAnswers {
       byToken.values().removeIf(other -> other.refusals() >= MAX_REFUSALS);
       return new TreeReply.Busy();
     }
-    TreeReply reply = Reads.answer(tree, query.run().first(Math.min(query.run().maxAnswerBytes(), maxAnswerBytes)));
+    TreeReply reply = Reads.answer(tree, level, query.run().first(Math.min(query.run().maxAnswerBytes(), maxAnswerBytes)));
     return reply instanceof TreeReply.Answers(var answers) ? pieceOf(answers.getFirst(), query) : reply;
   }
 

@@ -53,7 +53,7 @@ final class NewAcls {
   /** Empty if the entry is invalid. */
   private List<Acl> resolve(Acl entry) {
     if (entry.identity().scheme().equals(Identity.AUTH)) {
-      return caller.identities().stream()
+      return caller.withoutAliases()
           .filter(own -> !own.scheme().equals(Identity.IP)).map(own -> new Acl(entry.permissions(), own)).toList();
     }
     return isValid(entry.identity()) ? List.of(entry) : List.of();

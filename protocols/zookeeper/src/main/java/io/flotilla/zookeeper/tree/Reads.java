@@ -49,10 +49,14 @@ final class Reads {
     this.permissions = permissions;
   }
 
-  static TreeReply answer(Tree tree, Run run) {
-    return tree.sessions.attachedAs(run.attachment()).isPresent()
+  static TreeReply answer(Tree tree, int level, Run run) {
+    if (tree.sessions.attachedAs(run.attachment()).isEmpty()) {
+      return tree.sessions.whyNotAttached(run.attachment());
+    }
+    List<DigestForm> missing = tree.znodes.digestForms().missingIn(run.caller(), level);
+    return missing.isEmpty()
         ? new TreeReply.Answers(new Reads(tree, run, new Permissions(run.caller())).answerAsManyAsFit())
-        : tree.sessions.whyNotAttached(run.attachment());
+        : new TreeReply.NeedsAliases(missing);
   }
 
   /** Answers a read between writes, if its answer fits. Sessions keep such answers, so their bytes are a part of the stored format. */
@@ -175,7 +179,7 @@ final class Reads {
   }
 
   private Record whoAmI() {
-    return new WhoAmIResponse(run.caller().identities().stream().map(own -> new ClientInfo(own.scheme(), own.user())).toList());
+    return new WhoAmIResponse(run.caller().withoutAliases().map(own -> new ClientInfo(own.scheme(), own.user())).toList());
   }
 
   /** Each part fails alone, unless the whole answer is too large. */
@@ -196,24 +200,26 @@ final class Reads {
 
   private void setWatches(Request.SetWatches again) {
     long seen = again.relativeZxid();
+    List<String> imported = tree.importedAfter(seen);
     for (Watch watch : again.data()) {
-      watches.add(compare(watch, seen, znode -> znode.modified().zxid(), WatchOutcome.DATA_CHANGED));
+      watches.add(compare(watch, seen, imported, znode -> znode.modified().zxid(), WatchOutcome.DATA_CHANGED));
     }
     for (Watch watch : again.absent()) {
       watches.add(tree.znodes.get(watch.path()).map(znode -> ifReadable(znode, WatchOutcome.CREATED)).orElse(WatchOutcome.SET));
     }
     for (Watch watch : again.children()) {
-      watches.add(compare(watch, seen, znode -> znode.children().zxid(), WatchOutcome.CHILDREN_CHANGED));
+      watches.add(compare(watch, seen, imported, znode -> znode.children().zxid(), WatchOutcome.CHILDREN_CHANGED));
     }
     watches.addAll(Collections.nCopies(again.lasting().size(), WatchOutcome.SET));
   }
 
-  private WatchOutcome compare(Watch watch, long seen, ToLongFunction<Znode> lastChange, WatchOutcome missed) {
+  private WatchOutcome compare(Watch watch, long seen, List<String> imported, ToLongFunction<Znode> lastChange, WatchOutcome missed) {
     Optional<Znode> found = tree.znodes.get(watch.path());
     if (found.isEmpty()) {
       return WatchOutcome.DELETED;
     }
-    return lastChange.applyAsLong(found.get()) > seen ? ifReadable(found.get(), missed) : WatchOutcome.SET;
+    boolean hasChanged = lastChange.applyAsLong(found.get()) > seen || imported.stream().anyMatch(top -> Paths.isWithin(watch.path(), top));
+    return hasChanged ? ifReadable(found.get(), missed) : WatchOutcome.SET;
   }
 
   /** Without READ, a one-time watch ends silently. */

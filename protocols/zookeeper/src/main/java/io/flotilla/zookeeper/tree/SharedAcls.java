@@ -20,6 +20,7 @@ final class SharedAcls {
   }
 
   private final Map<List<Acl>, Shared> all = new HashMap<>();
+  private final DigestForms digestForms = new DigestForms();
   private long sizeBytes;
 
   /** Returns the copy that the znode must keep. */
@@ -28,7 +29,10 @@ final class SharedAcls {
       return Acl.OPEN;
     }
     Shared shared = all.computeIfAbsent(acl, Shared::new);
-    sizeBytes += shared.znodes++ == 0 ? sizeOf(acl) : 0;
+    if (shared.znodes++ == 0) {
+      sizeBytes += sizeOf(acl);
+      digestForms.count(acl, 1);
+    }
     return shared.acl;
   }
 
@@ -36,7 +40,12 @@ final class SharedAcls {
     if (!acl.equals(Acl.OPEN) && --all.get(acl).znodes == 0) {
       all.remove(acl);
       sizeBytes -= sizeOf(acl);
+      digestForms.count(acl, -1);
     }
+  }
+
+  DigestForms digestForms() {
+    return digestForms;
   }
 
   long sizeBytes() {

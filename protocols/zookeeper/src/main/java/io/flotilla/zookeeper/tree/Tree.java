@@ -6,7 +6,10 @@ import io.flotilla.zookeeper.wire.EventType;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The whole replicated state. Each change leaves a step in an undo list. So a failed {@code multi} can be taken back, and so can a
@@ -19,6 +22,9 @@ final class Tree {
   ImportAttempt attempt = ImportAttempt.NONE;
   Znodes imported = new Znodes();
   Optional<StagedSubtree> subtree = Optional.empty();
+
+  /** The zxids at which subtrees have appeared, by their paths. Their znodes keep older zxids. Empty below level 8. */
+  final NavigableMap<String, Long> importZxids = new TreeMap<>();
 
   private final List<Runnable> undo = new ArrayList<>();
   private final List<TreeChange> changes = new ArrayList<>();
@@ -117,6 +123,23 @@ final class Tree {
     setCounters(new Counters(zxid, timeMillis(), counters.expiredSessions()));
   }
 
+  void noteImport(String target) {
+    importZxids.put(target, zxid());
+    undo.add(() -> importZxids.remove(target));
+  }
+
+  private void forgetImport(String path) {
+    Long zxid = importZxids.remove(path);
+    if (zxid != null) {
+      undo.add(() -> importZxids.put(path, zxid));
+    }
+  }
+
+  /** The paths of the subtrees that have appeared after this zxid. */
+  List<String> importedAfter(long zxid) {
+    return importZxids.entrySet().stream().filter(entry -> entry.getValue() > zxid).map(Map.Entry::getKey).toList();
+  }
+
   void countExpiry() {
     setCounters(new Counters(zxid(), timeMillis(), counters.expiredSessions() + 1));
   }
@@ -141,6 +164,7 @@ final class Tree {
     String parentPath = Paths.parentOf(path);
     Znode parent = znodes.get(parentPath).orElseThrow();
     Znode znode = setZnode(path, Optional.empty()).orElseThrow();
+    forgetImport(path);
     put(parentPath, parent.withChildDeleted(zxid(), timeMillis()));
     quotas.ifPresent(kept -> kept.onChange(path, -znode.dataBytes(), -1));
     announce(EventType.DELETED, path, znode);

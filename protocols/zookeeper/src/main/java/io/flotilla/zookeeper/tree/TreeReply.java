@@ -34,6 +34,14 @@ public sealed interface TreeReply {
     }
   }
 
+  /** The request batch has had no effect. It must be sent again, as a new one, with the caller's aliases of these forms. */
+  @Since(DigestForm.LEVEL)
+  record NeedsAliases(List<DigestForm> forms) implements TreeReply {
+    public NeedsAliases {
+      forms = List.copyOf(forms);
+    }
+  }
+
   /** An answer with a piece of its body. Pieces with the same zxid belong together, also if they come from different replicas. */
   @Since(3)
   record Piece(Answer part, int bodyBytes) implements TreeReply {}

@@ -9,7 +9,9 @@ import io.flotilla.raft.machine.StateParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,6 +39,11 @@ final class TreeSnapshot {
   @Since(7)
   record SubtreePart(StagedSubtree subtree) implements Part {}
 
+  @Since(ImportZxid.LEVEL)
+  record ImportZxid(String target, long zxid) implements Part {
+    static final int LEVEL = 8;
+  }
+
   record End(Tree.Counters counters, ImportAttempt attempt) implements Part {}
 
   static SnapshotContent contentOf(Tree tree) {
@@ -50,7 +57,8 @@ final class TreeSnapshot {
 
   private static List<Part> optionalPartsOf(Tree tree) {
     Stream<Part> floor = tree.sessionIdFloor() == 0 ? Stream.empty() : Stream.of(new SessionIdFloor(tree.sessionIdFloor()));
-    return Stream.concat(floor, tree.subtree.map(SubtreePart::new).stream()).toList();
+    Stream<Part> imports = tree.importZxids.entrySet().stream().map(entry -> new ImportZxid(entry.getKey(), entry.getValue()));
+    return Stream.concat(Stream.concat(floor, tree.subtree.map(SubtreePart::new).stream()), imports).toList();
   }
 
   /** A snapshot has nothing that may differ between replicas, so a check compares all of it. */
@@ -83,6 +91,7 @@ final class TreeSnapshot {
     Znodes imported = new Znodes();
     long sessionIdFloor = 0;
     Optional<StagedSubtree> subtree = Optional.empty();
+    Map<String, Long> importZxids = new HashMap<>();
     while (true) {
       switch (parts.next()) {
         case ZnodePart(var path, var znode) -> znodes.set(path, Optional.of(znode));
@@ -90,12 +99,14 @@ final class TreeSnapshot {
         case ImportedPart(var path, var znode) -> imported.set(path, Optional.of(znode));
         case SessionIdFloor(long sessionId) -> sessionIdFloor = sessionId;
         case SubtreePart(var staged) -> subtree = Optional.of(staged);
+        case ImportZxid(var target, long zxid) -> importZxids.put(target, zxid);
         case End(var counters, var attempt) -> {
           parts.verify("ZooKeeper's tree");
           Tree tree = new Tree(znodes, sessions, counters);
           tree.attempt = attempt;
           tree.imported = imported;
           tree.subtree = subtree;
+          tree.importZxids.putAll(importZxids);
           tree.raiseSessionIdFloor(sessionIdFloor);
           var _ = tree.commit();
           return tree;

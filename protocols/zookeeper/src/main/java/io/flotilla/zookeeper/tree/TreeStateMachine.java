@@ -75,7 +75,9 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
     try {
       TreeCommand command = TreeCommand.CODEC.decode(bytes, level);
       tree.setTime(timeMillis);
+      changes.noteTreeSize(tree.znodes.sizeBytes(), timeMillis);
       byte[] reply = TreeReply.CODEC.encode(apply(index, command));
+      changes.noteTreeSize(tree.znodes.sizeBytes(), timeMillis);
       changes.addAll(tree.commit(), timeMillis);
       return reply;
     } catch (MalformedException malformed) {
@@ -103,7 +105,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
       case TreeCommand.WriteAndRead(var write, int maxReadBytes) -> write(write, OptionalInt.of(maxReadBytes), Optional.empty());
       case TreeCommand.WriteWithinQuotas within ->
           write(within.write(), within.maxReadBytes().map(OptionalInt::of).orElseGet(OptionalInt::empty), Optional.of(within));
-      case TreeCommand.ImportStep step   -> new Imports(tree).apply(step);
+      case TreeCommand.ImportStep step   -> new Imports(tree).apply(step, level);
       case TreeCommand.KeepView(long token)    -> view.keep(tree, token);
       case TreeCommand.ReleaseView(long token) -> view.release(token);
     };
@@ -128,8 +130,8 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   private Optional<TreeReply> answer(TreeQuery query) {
     return switch (query) {
-      case TreeQuery.Read(var run)              -> Optional.of(Reads.answer(tree, run));
-      case TreeQuery.ReadPiece read             -> Optional.of(largeAnswers.read(tree, read));
+      case TreeQuery.Read(var run)              -> Optional.of(Reads.answer(tree, level, run));
+      case TreeQuery.ReadPiece read             -> Optional.of(largeAnswers.read(tree, level, read));
       case TreeQuery.ChangesAfter(var position) -> changes.after(position, tree.zxid());
       case TreeQuery.Summarize _                -> Optional.of(summary());
       case TreeQuery.DescribeImport _           -> Optional.of(new Imports(tree).state());

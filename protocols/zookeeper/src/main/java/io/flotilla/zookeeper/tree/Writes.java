@@ -59,10 +59,29 @@ final class Writes {
     if (command.number() < session.lastNumber()) {
       return new TreeReply.Superseded();
     }
-    Writes writes = new Writes(tree, level, command, withinQuotas);
-    List<Answer> answers = writes.answerAll(maxReadBytes);
-    tree.put(session.withRun(command.number(), answers));
-    return new TreeReply.Answers(answers);
+    TreeReply reply = new Writes(tree, level, command, withinQuotas).answerUnlessAliasesAreMissing(maxReadBytes);
+    // A batch without answers uses up its number too. Otherwise a late copy could be applied as well as its replacement.
+    tree.put(session.withRun(command.number(), reply instanceof TreeReply.Answers(var answers) ? answers : List.of()));
+    return reply;
+  }
+
+  /** Checks again at the end, because one request may set the ACL that the next one must pass. */
+  private TreeReply answerUnlessAliasesAreMissing(OptionalInt maxReadBytes) {
+    int start = tree.savepoint();
+    List<DigestForm> missing = missingAliases();
+    if (missing.isEmpty()) {
+      List<Answer> answers = answerAll(maxReadBytes);
+      missing = missingAliases();
+      if (missing.isEmpty()) {
+        return new TreeReply.Answers(answers);
+      }
+      tree.rollBack(start);
+    }
+    return new TreeReply.NeedsAliases(missing);
+  }
+
+  private List<DigestForm> missingAliases() {
+    return tree.znodes.digestForms().missingIn(command.run().caller(), level);
   }
 
   private List<Answer> answerAll(OptionalInt maxReadBytes) {

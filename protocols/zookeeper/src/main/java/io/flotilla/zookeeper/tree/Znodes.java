@@ -169,6 +169,10 @@ final class Znodes {
     return ephemeralCount;
   }
 
+  DigestForms digestForms() {
+    return acls.digestForms();
+  }
+
   long sizeBytes() {
     return sizeBytes + acls.sizeBytes();
   }

@@ -7,6 +7,8 @@ public record Identity(String scheme, String id) {
   public static final String AUTH = "auth";
   public static final String IP = "ip";
   public static final String DIGEST = "digest";
+  /** The same login as a caller's digest, hashed with another algorithm. It matches ACL entries of the scheme digest. */
+  public static final String DIGEST_ALIAS = "digest-alias";
   public static final String SASL = "sasl";
   public static final String X509 = "x509";
 

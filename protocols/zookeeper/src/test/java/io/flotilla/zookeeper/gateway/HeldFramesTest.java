@@ -61,21 +61,25 @@ class HeldFramesTest {
 
   @Test
   void theConnectionThatHoldsTheMostEventsIsClosed() {
-    String longPath = "/" + "p".repeat(100_000);
     Client hoarder = gateway.connect();
-    hoarder.call(Opcode.ADD_WATCH, new AddWatchRequest("/", 1));
+    hoarder.call(Opcode.ADD_WATCH, new AddWatchRequest("/0", 1));
+    List<Client> others = List.of(gateway.connect(), gateway.connect());
+    others.getFirst().call(Opcode.ADD_WATCH, new AddWatchRequest("/1", 1));
+    others.getLast().call(Opcode.ADD_WATCH, new AddWatchRequest("/2", 1));
+    Stream.of("/0", "/1", "/2").forEach(path -> gateway.connect().call(Opcode.CREATE, new CreateRequest(path, null, Bodies.OPEN, 0)));
+    gateway.publish();
     Client modest = gateway.connect();
     modest.call(Opcode.ADD_WATCH, new AddWatchRequest("/small", 0));
     gateway.nanos += TIMEOUT.toNanos() / 2;
     Client writer = gateway.connect();
     writer.call(Opcode.CREATE, new CreateRequest("/small", null, Bodies.OPEN, 0));
 
-    for (int event = 0; event < 25; event++) {
-      writer.call(Opcode.CREATE, new CreateRequest(longPath + event, null, Bodies.OPEN, 0));
-      gateway.context.feed.maybeAsk();
-      gateway.runTasks();
+    for (int event = 0; event < 3; event++) {
+      writer.call(Opcode.CREATE, new CreateRequest("/" + event + "/" + "p".repeat(900_000 - 100_000 * event), null, Bodies.OPEN, 0));
+      gateway.publish();
     }
 
+    assertThat(others).allMatch(other -> other.closeReason.isEmpty());
     assertThat(hoarder.closeReason).contains(CloseReason.SLOW_READER);
     assertThat(modest.call(Opcode.PING, new byte[0])).hasSize(2);
     gateway.context.renewals.onTick();

@@ -108,6 +108,12 @@ final class LocalGateway implements TreeCalls, RequestListener {
     }
   }
 
+  /** Lets the feed reach the tree. */
+  void publish() {
+    context.feed.maybeAsk();
+    runTasks();
+  }
+
   Client connect() {
     return new Client();
   }
@@ -116,6 +122,9 @@ final class LocalGateway implements TreeCalls, RequestListener {
     final List<byte[]> frames = new ArrayList<>();
     final Connection connection = new Connection(context, this);
     Optional<CloseReason> closeReason = Optional.empty();
+    /** Unless it is set, the client reads only in {@link #read}. */
+    boolean readsAtOnce = true;
+    private long unreadBytes;
 
     private Client() {
       connections.add(connection);
@@ -132,6 +141,12 @@ final class LocalGateway implements TreeCalls, RequestListener {
       connection.onFrames(List.of(frameOf(opcode, body)));
       runTasks();
       return frames;
+    }
+
+    void read() {
+      unreadBytes = 0;
+      connection.onDrained();
+      runTasks();
     }
 
     long sessionId() {
@@ -175,11 +190,12 @@ final class LocalGateway implements TreeCalls, RequestListener {
     @Override
     public void send(List<byte[]> sent, int answeredFrames, long answeredBytes) {
       frames.addAll(sent);
+      unreadBytes += readsAtOnce ? 0 : sent.stream().mapToLong(frame -> frame.length).sum();
     }
 
     @Override
     public long unsentBytes() {
-      return 0;
+      return unreadBytes;
     }
 
     @Override

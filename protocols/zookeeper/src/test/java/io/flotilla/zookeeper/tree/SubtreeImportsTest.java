@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SetWatches;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,25 @@ class SubtreeImportsTest {
     assertThat(tree.write(session, delete("/apps"), delete("/apps/a"), createZnode("/apps/a/n-", 2)))
         .containsExactly(ErrorCode.NOT_EMPTY, ErrorCode.NOT_EMPTY, ErrorCode.OK);
     assertThat(tree.exists(session, "/apps/a/n-0000000041")).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, SET", "8, DATA_CHANGED"})
+  void fromLevel8AWatchOfAnEarlierZnodeFiresAtAReconnect(int level, Answer.WatchOutcome outcome) throws IOException {
+    tree.machine.useLevel(level);
+    stage(TOP, CHILD);
+    finish(TOP, CHILD);
+    tree = tree.restored();
+
+    assertThat(watchAgain(ZXID)).containsExactly(outcome, outcome, Answer.WatchOutcome.SET);
+    assertThat(watchAgain(ZXID + 1)).containsOnly(Answer.WatchOutcome.SET);
+    tree.write(session, delete(CHILD.path()), delete(TOP.path()));
+    assertThat(tree.snapshot()).asString(UTF_8).doesNotContain(TOP.path());
+  }
+
+  private List<Answer.WatchOutcome> watchAgain(long seenZxid) {
+    SetWatches request = new SetWatches(seenZxid, List.of(TOP.path(), CHILD.path(), "/apps"), List.of(), List.of());
+    return tree.read(session, TreeDriver.operation(Opcode.SET_WATCHES, Bodies.of(request))).getFirst().watches();
   }
 
   @ParameterizedTest

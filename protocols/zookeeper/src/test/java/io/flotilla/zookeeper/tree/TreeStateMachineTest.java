@@ -369,6 +369,51 @@ class TreeStateMachineTest {
   }
 
   @Test
+  void theEndOfManySessionsIsRememberedInTheMemoryThatItFrees() {
+    TreeDriver small = new TreeDriver(1_000);
+    IntStream.range(0, 100).forEach(number -> small.write(small.open(), createZnode("/" + number, EPHEMERAL)));
+
+    small.sweepAt(TreeDriver.TIMEOUT_MILLIS);
+
+    assertThat(changesAfter(small, 100)).hasSize(200);
+    small.sweepAt(TreeDriver.TIMEOUT_MILLIS + 60_000);
+    assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(100))).orElseThrow()).isInstanceOf(TreeReply.Forgotten.class);
+  }
+
+  @Test
+  void sessionsThatComeAndGoDoNotExtendTheHistory() {
+    TreeDriver small = new TreeDriver(1_000);
+    for (int number = 0; number < 100; number++) {
+      Attachment owner = small.open();
+      small.write(owner, createZnode("/" + number, EPHEMERAL));
+      small.apply(new TreeCommand.Close(owner));
+    }
+
+    assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(190))).orElseThrow()).isInstanceOf(TreeReply.Forgotten.class);
+  }
+
+  @Test
+  void fromLevel8TheTreeAsksForTheAliasesThatItsAclsNeed() throws IOException {
+    List<ACL> acl = List.of(new ACL(31, new Id("digest", "ann:" + "x".repeat(44))));
+    tree.machine.useLevel(7);
+    tree.caller = new Caller(List.of(new Identity("digest", "ann:" + "x".repeat(28))), false);
+    assertThat(tree.write(session, operation(Opcode.CREATE, Bodies.of(new CreateRequest("/a", null, acl, PERSISTENT))), setData("/a", 1)))
+        .containsExactly(ErrorCode.OK, ErrorCode.NO_AUTH);
+    TreeDriver copy = tree.restored();
+    copy.machine.useLevel(8);
+    copy.caller = tree.caller;
+
+    TreeCommand refused = copy.nextWrite(session, createZnode("/b", PERSISTENT));
+    assertThat(copy.apply(refused)).isEqualTo(new TreeReply.NeedsAliases(List.of(new DigestForm("ann", 44))));
+    copy.caller = new Caller(List.of(new Identity("digest", "bob:" + "x".repeat(28))), false);
+    copy.write(copy.open(), delete("/a"));
+
+    assertThat(copy.apply(refused)).as("a late copy").isEqualTo(new TreeReply.Superseded());
+    copy.caller = tree.caller;
+    assertThat(copy.exists(session, "/b")).isFalse();
+  }
+
+  @Test
   void aLongListOfChildrenFollowsEachChange() throws IOException {
     Run.Operation list = operation(Opcode.GET_CHILDREN, Bodies.of(new GetChildrenRequest("/", false)));
     IntStream.range(0, 1_100).forEach(number -> tree.write(session, createZnode("/" + number, PERSISTENT)));
