@@ -1,6 +1,8 @@
 package io.flotilla.text;
 
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Escapes text for terminals, tables and logs. Otherwise a key or a file's name could move the cursor, retitle the window,
@@ -8,6 +10,7 @@ import java.util.HexFormat;
  */
 public final class Printable {
   private static final HexFormat HEX = HexFormat.of();
+  private static final Pattern OUTER_SPACE = Pattern.compile("\\A\\p{Zs}|\\p{Zs}\\z");
 
   private Printable() {}
 
@@ -19,6 +22,11 @@ public final class Printable {
   /** The same for bytes. Those that are not UTF-8 are shown in hexadecimal. */
   public static String line(byte[] bytes) {
     return line(RawText.of(bytes));
+  }
+
+  /** Like {@link #line(String)}, for a name without quotes. It also escapes a space at either end, which would be invisible. */
+  public static String name(String name) {
+    return OUTER_SPACE.matcher(line(name)).replaceAll(space -> Matcher.quoteReplacement(escapeOf(space.group().charAt(0))));
   }
 
   /** For text that is already laid out: line feeds and tabs stay. A line of JSON keeps its meaning. */

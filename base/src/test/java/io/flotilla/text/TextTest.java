@@ -55,6 +55,12 @@ class TextTest {
     assertThat(Printable.line(new byte[] {'c', (byte) 0xE9})).isEqualTo("c\\xe9");
   }
 
+  @Test
+  void aSpaceAtEitherEndOfANameIsEscaped() {
+    assertThat(Printable.name(" my orders/  ")).isEqualTo("\\u0020my orders/ \\u0020");
+    assertThat(Printable.name("a\n" + Character.toString(0xA0))).isEqualTo("a\\n\\u00a0");
+  }
+
   /** The JDK's decoder is the slow and obvious version. */
   @Test
   void randomBytesAreJudgedLikeTheJdkAndRestoredExactly() {

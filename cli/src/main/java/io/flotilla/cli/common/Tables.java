@@ -23,7 +23,7 @@ public final class Tables {
   public Tables row(Object... cells) {
     List<String> row = new ArrayList<>();
     for (Object cell : cells) {
-      row.add(Printable.line(String.valueOf(cell)));
+      row.add(Printable.name(String.valueOf(cell)));
     }
     rows.add(row);
     return this;

@@ -92,6 +92,6 @@ record S3Url(String bucket, String key) {
   /** One line for a terminal. */
   @Override
   public String toString() {
-    return SCHEME + bucket + (key.isEmpty() ? "" : "/" + Printable.line(key));
+    return SCHEME + bucket + (key.isEmpty() ? "" : Printable.name("/" + key));
   }
 }

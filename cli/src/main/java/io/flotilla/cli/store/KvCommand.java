@@ -293,7 +293,7 @@ public final class KvCommand {
     if (json) {
       out().println(item);
     } else {
-      out().println(Printable.line(item.path("key").asString()) + "\t" + Printable.line(item.path("value").binaryValue()));
+      out().println(Printable.name(item.path("key").asString()) + "\t" + Printable.line(item.path("value").binaryValue()));
     }
   }
 

@@ -101,7 +101,7 @@ public final class RegisterCommand {
     if (common.json) {
       out().println(listed);
     } else {
-      listed.path("names").forEach(name -> out().println(Printable.line(name.asString())));
+      listed.path("names").forEach(name -> out().println(Printable.name(name.asString())));
     }
   }
 

@@ -72,7 +72,7 @@ final class ReadOptions {
       return;
     }
     for (JsonNode cell : row.path("cells")) {
-      out.println(start + String.join("\t", Printable.line(cell.path("column").asString()), cell.path("timestamp").asString(),
+      out.println(start + String.join("\t", Printable.name(cell.path("column").asString()), cell.path("timestamp").asString(),
           Printable.line(cell.path("value").binaryValue())));
     }
   }

@@ -183,10 +183,10 @@ public final class TableCommand {
       for (JsonNode row : page.path("rows")) {
         String name = row.path("row").asString();
         if (!name.equals(previous) && ++rows > limit) {
-          return Optional.of(Printable.line(name));
+          return Optional.of(Printable.name(name));
         }
         previous = name;
-        options.print(row, Printable.line(name) + "\t", out());
+        options.print(row, Printable.name(name) + "\t", out());
       }
       parameters.put("cursor", page.path("cursor").asString(null));
     } while (parameters.get("cursor") != null);
