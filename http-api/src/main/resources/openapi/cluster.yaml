@@ -134,7 +134,7 @@ paths:
       security: [token: []]
       responses:
         '200':
-          description: What the reachable nodes have seen since they started.
+          description: What the reachable nodes have seen since they started, and what this node has gathered for earlier requests.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/History'}

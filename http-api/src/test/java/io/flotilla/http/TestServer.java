@@ -219,7 +219,7 @@ final class TestServer implements AutoCloseable {
         TopRoutes.routes(TopRoutesTest::echo),
         LinkRoutes.routes(() -> CompletableFuture.completedFuture(
             new LinkSurvey(List.of(new LinkSurvey.Pair("n1", "n2", LinkSurvey.LINK))))),
-        HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
+        HistoryRoutes.routes(_ -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
         new QuotaRoutes(new QuotaClient(new LocalMeta()), cluster.quotas, FakeCluster::obstacleTo, http.bodies()).routes(),

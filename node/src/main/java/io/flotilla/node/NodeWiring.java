@@ -242,7 +242,7 @@ final class NodeWiring {
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         TopRoutes.routes((ranking, limit) -> TopSurvey.gather(core.context(), ranking, limit)),
         LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
-        HistoryRoutes.routes(() -> History.gather(core.context())),
+        HistoryRoutes.routes(known -> History.gather(core.context(), known)),
         new SpaceRoutes(core.context().self().id(), () -> reclaimer.reclaim(_ -> true)).routes(),
         new StopRoutes(permit.self(), permit::request).routes(),
         new LogLevelRoutes(core.context().self().id(), ProcessLog.levels(system), http.bodies()).routes(),
