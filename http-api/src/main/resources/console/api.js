@@ -61,8 +61,11 @@ function throwNoAnswer(isChange, fault = 'is unreachable') {
 
 export const get = async path => (await request(path)).json().catch(() => throwNoAnswer(false));
 
-export const send = (method, path, body) => request(path,
-  { method, ...body && { body: JSON.stringify(body), headers: { 'Content-Type': 'application/json' } } });
+export const send = (method, path, body, headers) => request(path,
+  { method, body: body && JSON.stringify(body), headers: { ...headers, ...body && { 'Content-Type': 'application/json' } } });
+
+/** The header of a change of users or quotas. The node refuses the change unless their list still has this number. */
+export const asOf = number => ({ 'Flotilla-As-Of': number });
 
 /** For `catch`: turns a 404 into null. */
 export function unlessMissing(error) {

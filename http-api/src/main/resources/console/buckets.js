@@ -16,6 +16,8 @@ const MAX_ANCESTORS = 20;
 const MAX_BUCKETS = 50;
 /** A search for deleted objects also scans all other versions, so it asks for the largest page. */
 const SCANNED_VERSIONS = 1000;
+const MAX_SCANS = 20;
+const PAGE_ITEMS = 100;
 
 const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
 const entry = (kind, target, name, isChosen) =>
@@ -78,8 +80,7 @@ function ancestors({ bucket, prefix }) {
 async function folderList({ bucket, prefix, view, after, key }, session) {
   if (!filePrefixes(session).some(url => `s3://${bucket}/${prefix}`.startsWith(url))) return readableParts(bucket, session);
   const isDeleted = view === 'deleted';
-  const page = await get(isDeleted ? `${bucketPath(bucket)}/deleted?${query({ prefix, after, limit: SCANNED_VERSIONS })}`
-    : `${bucketPath(bucket)}?${query({ prefix, after })}`);
+  const page = await (isDeleted ? readDeleted(bucket, prefix, after) : get(`${bucketPath(bucket)}?${query({ prefix, after })}`));
   const nameOf = whole => whole.slice(folderOf(prefix).length) || '(empty name)';
   const folderRow = folder => [entry('folder', { bucket, prefix: folder, view }, nameOf(folder)), '', ''];
   const objectRow = object => [
@@ -90,6 +91,19 @@ async function folderList({ bucket, prefix, view, after, key }, session) {
       [...page.folders.map(folderRow), ...page.objects.map(objectRow)],
       empty(`No ${isDeleted ? 'deleted ' : ''}objects${page.next ? ' on this page' : ''}`)),
     page.next && html.p(html.a({ href: link('files', { bucket, prefix, view, after: page.next }) }, 'Next page'))];
+}
+
+/** A page of the API may be empty, or repeat the last folder of the previous page. */
+async function readDeleted(bucket, prefix, after) {
+  const [folders, objects] = [new Set(), []];
+  let scans = 0;
+  do {
+    const page = await get(`${bucketPath(bucket)}/deleted?${query({ prefix, after, limit: SCANNED_VERSIONS })}`);
+    page.folders.forEach(folder => folders.add(folder));
+    objects.push(...page.objects);
+    after = page.next;
+  } while (after && folders.size + objects.length < PAGE_ITEMS && ++scans < MAX_SCANS);
+  return { folders: [...folders], objects, next: after };
 }
 
 function readableParts(bucket, session) {

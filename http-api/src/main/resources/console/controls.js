@@ -23,6 +23,9 @@ export const checkbox = (text, name, checked) => html.label(html.input({ type: '
 export const choice = (text, name, values, chosen, more) => html.label(text,
   html.select({ name, ...more }, values.map(value => html.option({ selected: value === chosen }, value))));
 
+/** @type {(form: HTMLFormElement) => Record<string, string>} */
+export const valuesOf = fields => Object.fromEntries(new FormData(fields));
+
 /**
  * A form that passes its values to `submit`, and never navigates.
  * @param {string} layout its classes
@@ -31,7 +34,7 @@ export const choice = (text, name, values, chosen, more) => html.label(text,
 export function form(layout, submit, ...content) {
   const onsubmit = event => {
     event.preventDefault();
-    submit(Object.fromEntries(new FormData(event.target)));
+    submit(valuesOf(event.target));
   };
   return html.form({ class: layout, onsubmit }, content);
 }
@@ -40,3 +43,10 @@ export function form(layout, submit, ...content) {
 export const prefixSearch = (screen, prefix, parameters) => form('row search',
   values => location.hash = link(screen, { ...parameters, ...values }),
   field('Prefix', 'prefix', { value: prefix, spellcheck: 'false' }), html.button('Find'));
+
+/** Chooses the order of a list. @type {(screen: string, parameters: object, order: ?string) => HTMLElement} */
+export function orderChoice(screen, parameters, order) {
+  const choose = (text, wanted) => button(text, () => location.hash = link(screen, { ...parameters, order: wanted }),
+    { class: 'minor', 'aria-pressed': `${order === wanted}` });
+  return html.div({ class: 'row' }, choose('By name', null), choose('By creation', 'created'));
+}

@@ -1,20 +1,23 @@
 // The service for etcd's clients: how they connect to it, and their keys.
 
 import { get, link, query, request, unlessMissing } from './api.js';
-import { button, field, form } from './controls.js';
+import { field, form, orderChoice } from './controls.js';
 import { html } from './dom.js';
 import { bytes, count, textOf } from './format.js';
-import { preview, viewsOf } from './value.js';
+import { preview, viewChooser, viewsOf } from './value.js';
 import { card, empty, facts, figures, heading, keyText, marked, note, notice, numeric, orProblem, table } from './widgets.js';
 
 const PAGE_ITEMS = 100;
+/** The API lists keys by name, so the console sorts its largest page. */
+const SORTED_ITEMS = 1000;
 
 export function etcd({ parameters, refresh }) {
-  const place = Object.fromEntries(['prefix', 'start', 'id'].map(name => [name, parameters.get(name)]));
+  const place = Object.fromEntries(['prefix', 'start', 'order', 'id'].map(name => [name, parameters.get(name)]));
   const panel = place.id ? keyPanel(place.id, refresh) : async () => empty('Choose a key');
   const browse = async () => {
     const [list, details] = await Promise.all([orProblem(keyList(place)), orProblem(panel())]);
-    return html.div({ class: 'columns' }, html.section({ class: 'card stack' }, prefixSearch(place.prefix), list),
+    return html.div({ class: 'columns' }, html.section({ class: 'card stack' }, prefixSearch(place),
+      orderChoice('etcd', { prefix: place.prefix }, place.order), list),
       html.div({ class: place.id ? 'stack chosen' : 'stack' }, details));
   };
   const read = async () => {
@@ -48,27 +51,28 @@ const howToTurnOn = () => empty('The etcd port is disabled',
 const closedNotice = () => notice('warning', html.strong('An import or a restore is in progress'),
   html.p('No client is served until it finishes. If the command was interrupted, run it again, or run ', html.code('./flotilla etcd give-up')));
 
-const prefixSearch = prefix => form('row search', values => location.hash = link('etcd', values),
+const prefixSearch = ({ prefix, order }) => form('row search', values => location.hash = link('etcd', { ...values, order }),
   field('Prefix', 'prefix', { value: prefix ?? '', spellcheck: 'false' }), html.button('Show'));
 
-async function keyList({ prefix, start, id }) {
-  const page = await get(`etcd/keys?${query({ prefix, start, limit: PAGE_ITEMS })}`);
+async function keyList({ prefix, start, order, id }) {
+  const isByCreation = order === 'created';
+  const page = await get(`etcd/keys?${query({ prefix, start, limit: isByCreation ? SORTED_ITEMS : PAGE_ITEMS })}`);
+  if (isByCreation && page.next) {
+    return empty('Too many keys to sort', `Choose a prefix with at most ${count(SORTED_ITEMS)} keys, such as the name of a lock.`);
+  }
+  const keys = isByCreation ? page.keys.toSorted((a, b) => a.createRevision - b.createRevision) : page.keys;
   const row = each => [
-    html.a({ href: link('etcd', { prefix, start, id: each.id }), 'aria-current': each.id === id && 'true' }, keyText(each.key)),
+    html.a({ href: link('etcd', { prefix, start, order, id: each.id }), 'aria-current': each.id === id && 'true' }, keyText(each.key)),
     bytes(each.size), count(each.version)];
-  return [table(['Key', numeric('Size'), numeric('Version')], page.keys.map(row), empty(page.next ? 'No keys on this page' : 'No keys')),
+  return [table(['Key', numeric('Size'), numeric('Version')], keys.map(row), empty(page.next ? 'No keys on this page' : 'No keys')),
     page.next && html.p(html.a({ href: link('etcd', { prefix, start: page.next }) }, 'Next page'))];
 }
 
 /** Returns a function that returns the panel. It fetches the value only after a change. */
 function keyPanel(id, refresh) {
   const valuePath = `etcd/value?${query({ id })}`;
+  const chooseView = viewChooser(refresh);
   let data;
-  let chosenView;
-  const choose = view => {
-    chosenView = view;
-    refresh();
-  };
   const read = async () => {
     const key = (await get(`etcd/keys?${query({ start: id, limit: 1 })}`)).keys.find(each => each.id === id);
     if (key && data?.revision !== key.modRevision) {
@@ -80,9 +84,7 @@ function keyPanel(id, refresh) {
   return async () => {
     const key = await read().catch(unlessMissing);
     if (!key) return card({ title: 'Key' }, empty('This key does not exist'));
-    const views = data.value.length > 0 ? viewsOf(data) : [];
-    const view = views.includes(chosenView) ? chosenView : views[0];
-    const tools = views.map(each => button(each, () => choose(each), { class: 'minor', 'aria-pressed': `${each === view}` }));
+    const { view, tools } = chooseView(data.value.length > 0 ? viewsOf(data) : []);
     return card({ title: keyText(key.key), tools }, view ? preview(data, view) : note('The value is empty.'),
       facts({
         Version: count(key.version),

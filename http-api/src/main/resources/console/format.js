@@ -53,12 +53,17 @@ export function some(names, conjunction = 'and') {
 
 export const someIds = (ids, conjunction) => some(ids.toSorted(byNumber), conjunction);
 
-/** Shows control characters as escapes. Otherwise two keys could look alike, or one could reverse the text around it. */
-export const escaped = text =>
-  text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character => `\\u{${character.codePointAt(0).toString(16)}}`);
+const escapeOf = character => `\\u{${character.codePointAt(0).toString(16)}}`;
 
-/** Escapes a key, and truncates a long one. */
-export const visible = key => escaped(key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key);
+/** Shows control characters as escapes. Otherwise two keys could look alike, or one could reverse the text around it. */
+export const escaped = text => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapeOf);
+
+/** Escapes a key, and a space at either end of it. Truncates a long key. */
+export const visible = key =>
+  escaped(key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key).replace(/^\p{Zs}|\p{Zs}$/gu, escapeOf);
+
+export const fromBase64 = base64 => Uint8Array.from(atob(base64), character => character.charCodeAt(0));
+export const toBase64 = value => btoa(Array.from(value, byte => String.fromCharCode(byte)).join(''));
 
 /** The value as text, or null if a text would hide some of its bytes. */
 export function textOf(value) {
@@ -76,6 +81,15 @@ export function fromHex(text) {
   const digits = text.replace(/\s/g, '');
   if (/[^0-9a-f]/i.test(digits) || digits.length % 2) throw new Error('The value must be pairs of hexadecimal digits.');
   return Uint8Array.from(digits.match(/../g) ?? [], pair => parseInt(pair, 16));
+}
+
+/** Whether the text is an object or an array of JSON. */
+export function isJson(text) {
+  try {
+    return JSON.parse(text) instanceof Object;
+  } catch {
+    return false;
+  }
 }
 
 /** Changes only the white space between tokens. JSON.parse would round large numbers. */

@@ -3,7 +3,7 @@
 import { get, link, query } from './api.js';
 import { prefixSearch } from './controls.js';
 import { html } from './dom.js';
-import { count, duration, some, someIds, textOf, visible } from './format.js';
+import { count, duration, fromBase64, some, someIds, textOf, visible } from './format.js';
 import { timeLeft } from './leases.js';
 import { mayOperate, mayRead, mayReadKeys, prefixLinks, readablePrefixes } from './rights.js';
 import { card, empty, heading, keyText, long, marked, note, notice, orProblem, table } from './widgets.js';
@@ -36,7 +36,7 @@ const lockRow = async ({ name, holders, permits, waiting, queue }) => [keyText(n
   waiting ? html.p(`${count(waiting)} waiting: ${some(queue.map(nameOf))}`) : note('empty')];
 
 function nameOf({ value, lease }) {
-  const text = textOf(Uint8Array.from(atob(value), character => character.charCodeAt(0)));
+  const text = textOf(fromBase64(value));
   return visible(text || `lease …${lease.slice(-6)}`);
 }
 

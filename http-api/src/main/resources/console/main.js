@@ -3,8 +3,9 @@
 // A screen is a function of { parameters, session, refresh, signal }. It returns a function that reads the data and
 // returns the content. The signal ends when the user leaves the screen.
 //
-// The modules need no build step. Charts use uPlot (MIT licence), from its WebJar. ConsoleTest, ServicesConsoleTest and
-// TableToolsTest drive the screens in Chromium, also at a width of 375 pixels. docs/screenshots makes the manual's images.
+// The modules need no build step. Charts use uPlot (MIT licence), from its WebJar. ConsoleTest, ConsoleSafetyTest,
+// ServicesConsoleTest and TableToolsTest drive the screens in Chromium, also at a width of 375 pixels. docs/screenshots makes
+// the manual's images.
 
 import { access } from './access.js';
 import { get, send } from './api.js';
@@ -52,9 +53,11 @@ const [header, alert, main] = ['#top', '#problem', 'main'].map(selector => docum
 let session;
 let nodes = [];
 let current = new AbortController();
+let hasLoggedOut = false;
 
 /** The link of `flotilla console` has a one-time token. It is removed from the address bar and the history. */
 function onAddress() {
+  hasLoggedOut = false;
   const token = location.hash.match(/^#login\?token=(\w+)$/)?.[1];
   if (!token) return session ? navigate() : start();
   history.replaceState(null, '', location.pathname);
@@ -72,14 +75,35 @@ async function start() {
   }
 }
 
+/** An administrator can change the permissions, and another tab can replace the login. An open dialog keeps its input. */
+async function followSession() {
+  const shown = session;
+  if (shown && !shown.scenarios && !document.hidden) {
+    // The screen reports other failures.
+    const latest = await get('session').catch(error => error.status === 401 ? null : shown);
+    if (session === shown && JSON.stringify(latest) !== JSON.stringify(shown)) onSession(latest);
+  }
+  setTimeout(followSession, POLL_MILLIS);
+}
+
+function onSession(latest) {
+  if (!latest) return showLogin();
+  session = latest;
+  showScreen();
+}
+
 function navigate() {
+  closeDialogs();
+  showScreen();
+}
+
+function showScreen() {
   const [, wanted, parameters] = location.hash.match(/^#?(\w*)\??(.*)/);
   const existing = SCREENS.filter(screen => !session.scenarios || screen.open === theatre);
   const screen = existing.find(each => each.name === wanted) ?? existing[0];
   const tab = ({ name, title }) => html.a({ href: `#${name}`, 'aria-current': name === screen.name && 'page' }, title);
   const isListed = each => each.isFor(session) || needsLogin(session);
   showFrame(screen.title, html.nav({ 'aria-label': 'Screens' }, existing.filter(isListed).map(tab)), loginButton());
-  closeDialogs();
   show(main, empty('Loading…'));
   main.focus({ preventScroll: true });
   current.abort();
@@ -92,8 +116,18 @@ function navigate() {
 function loginButton() {
   if (session.scenarios) return false;
   if (session.anonymous) return needsLogin(session) && button('Log in', () => showLoginForm());
-  return button(`Log out ${session.name}`.trim(), () => send('DELETE', 'session').then(onLoginEnded, onFailure));
+  return button(`Log out ${session.name}`.trim(), () => send('DELETE', 'session').then(onLoggedOut, onFailure));
 }
+
+function onLoggedOut() {
+  hasLoggedOut = true;
+  onLoginEnded();
+}
+
+/** Each node keeps its own logins. */
+const logoutNotice = () => hasLoggedOut && (!session || session.anonymous) && nodes.length > 1
+  && notice('accent', html.strong(`You are logged out of ${location.host}`),
+    html.p('A login at another node stays until you log out there.'), linksToOthers());
 
 /** Without access control, the console continues without a login. */
 const onLoginEnded = () => session?.accessControl === false ? start() : showLogin();
@@ -130,7 +164,7 @@ function run(screen, parameters, signal) {
 }
 
 function onContent(content) {
-  show(alert);
+  show(alert, logoutNotice());
   show(main, content);
 }
 
@@ -160,7 +194,7 @@ function showLogin(failure) {
 function showLoginForm(failure) {
   current.abort();
   closeDialogs();
-  show(alert);
+  show(alert, logoutNotice());
   main.replaceChildren(login(start, failure));
   main.querySelector('input').focus();
 }
@@ -168,3 +202,4 @@ function showLoginForm(failure) {
 addEventListener('hashchange', onAddress);
 showFrame('Console');
 onAddress();
+followSession();

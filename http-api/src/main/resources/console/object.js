@@ -2,13 +2,14 @@
 
 import { get, query, request, send, unlessMissing } from './api.js';
 import { bucketPath, hasVersions } from './bucket-settings.js';
+import { deleting, unlessChanged } from './conflict.js';
 import { button } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { bytes, count, dateAndTime, escaped, textOf, visible } from './format.js';
 import { mayWriteFile } from './rights.js';
-import { SHOWN_LENGTH, preview, viewsOf } from './value.js';
-import { versionsCard } from './versions.js';
+import { SHOWN_LENGTH, preview, viewChooser, viewsOf } from './value.js';
+import { objectSubject, versionsCard } from './versions.js';
 import { badge, card, empty, facts, keyText, long, marked, note, orProblem, table } from './widgets.js';
 
 const MAX_PICTURE_BYTES = 16 * 2 ** 20;
@@ -25,18 +26,13 @@ export const findObject = (bucket, key, version) =>
 /** Returns a function of the bucket's settings that returns the panel. It fetches the first bytes only after a change. */
 export function objectPanel(place, session, refresh) {
   const { bucket, key, version } = place;
+  const chooseView = viewChooser(refresh);
   let start;
-  let chosenView;
-  const viewButton = (view, isShown) => button(view, () => {
-    chosenView = view;
-    refresh();
-  }, { class: 'minor', 'aria-pressed': `${isShown}` });
   const content = async object => {
     if (object.sizeBytes === 0) return note('The object is empty.');
     start = start?.etag === object.etag ? start : await readStart(bucket, object);
-    const views = isPicture(start, object) ? ['Picture', 'Hex'] : viewsOf(start);
-    const view = views.includes(chosenView) ? chosenView : views[0];
-    return [html.div({ class: 'row' }, views.map(each => viewButton(each, each === view))), view === 'Picture'
+    const { view, tools } = chooseView(isPicture(start, object) ? ['Picture', 'Hex'] : viewsOf(start));
+    return [html.div({ class: 'row' }, tools), view === 'Picture'
       ? html.img({ class: 'picture', alt: 'The picture', src: `/v1/${contentPath(bucket, object)}` })
       : preview(start, view, object.sizeBytes > start.value.length)];
   };
@@ -90,10 +86,10 @@ function withoutCutEnd(value) {
 const isPicture = ({ value }, { sizeBytes }) =>
   sizeBytes <= MAX_PICTURE_BYTES && PICTURE.test(String.fromCharCode(...value.subarray(0, 12)));
 
-/** Names the ETag that the user has seen, so that other content stays. */
-function remove(bucket, { key, etag, sizeBytes }, settings) {
-  ask(`Delete ${visible(key)}`, 'Delete the object',
-    () => send('DELETE', `${bucketPath(bucket)}/object?${query({ key, etag })}`),
+function remove(bucket, seen, settings) {
+  const { key, sizeBytes } = seen;
+  const change = deleting(({ etag }) => send('DELETE', `${bucketPath(bucket)}/object?${query({ key, etag })}`));
+  ask(`Delete ${visible(key)}`, 'Delete the object', unlessChanged(objectSubject(key, () => findObject(bucket, key)), seen, change),
     note(settings?.versioning === 'enabled' ? 'This adds a delete marker. You can restore the object from its versions.'
       : `Versioning is not enabled, so you may not be able to restore its ${bytes(sizeBytes)}.`));
 }

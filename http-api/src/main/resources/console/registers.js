@@ -1,12 +1,13 @@
 // Registers: their names and acceptors. With the parameter `name`, also the value of one.
 
 import { get, link, request } from './api.js';
+import { deleting, explainExisting, unlessChanged } from './conflict.js';
 import { button, field, prefixSearch } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { byNumber, bytes, count, visible } from './format.js';
 import { mayRead, mayWrite } from './rights.js';
-import { edit, pathIn, preview, readValue, valueField, viewsOf } from './value.js';
+import { editButton, pathIn, preview, readValue, valueField, valueIn, viewsOf } from './value.js';
 import { badge, card, empty, facts, heading, keyText, note, orProblem, table } from './widgets.js';
 
 const MAX_NAMES = 100;
@@ -18,7 +19,7 @@ const read = name => readValue(pathIn('registers', name));
 const change = (name, { version }, options) => request(`${pathIn('registers', name)}?version=${version}`, options);
 const write = (name, seen, body) => change(name, seen ?? ABSENT, { method: 'PUT', body });
 
-const REGISTERS = { read, write, ifGone: 'The register was deleted. Save again to create it.' };
+const REGISTERS = { noun: 'register', read, write };
 
 export function registers({ parameters, session }) {
   const [prefix, name] = [parameters.get('prefix') ?? '', parameters.get('name')];
@@ -51,15 +52,14 @@ async function panel(name, session) {
   const seen = await read(name);
   if (!seen) return card({ title: keyText(name) }, empty('This register does not exist'));
   const [view] = viewsOf(seen);
-  const buttons = [button('Edit', () => edit(REGISTERS, name, seen, view === 'Hex')),
-    button('Delete', () => remove(name, seen))];
+  const buttons = [editButton(REGISTERS, name, seen, view), button('Delete', () => remove(name, seen))];
   return card({ title: keyText(name) }, facts({ Version: seen.version, Size: bytes(seen.value.length) }),
     preview(seen, view), html.div({ class: 'row' }, mayWrite(session, name) ? buttons : badge('quiet', 'read only')));
 }
 
 function create(prefix) {
   const save = async ({ name, value }) => {
-    await write(name, ABSENT, value);
+    await write(name, ABSENT, value).catch(explainExisting('register'));
     location.hash = link('registers', { prefix, name });
   };
   ask('New register', 'Create', save, field('Name', 'name', { value: prefix, required: true }),
@@ -67,6 +67,7 @@ function create(prefix) {
 }
 
 function remove(name, seen) {
-  ask(`Delete ${visible(name)}`, 'Delete', () => change(name, seen, { method: 'DELETE' }),
+  const deletion = deleting(current => change(name, current, { method: 'DELETE' }));
+  ask(`Delete ${visible(name)}`, 'Delete', unlessChanged(valueIn(REGISTERS, name), seen, deletion),
     note('Its value cannot be restored.'));
 }

@@ -1,16 +1,16 @@
 // The grid of groups and nodes, with a mark for each replica.
 
-import { send } from './api.js';
+import { get, send } from './api.js';
 import { checkMark, checkNote } from './checks.js';
 import { button, choice } from './controls.js';
 import { ask, inform } from './dialog.js';
 import { classes, html } from './dom.js';
-import { byNumber, bytes, count } from './format.js';
+import { byNumber, bytes, count, someIds } from './format.js';
 import { icon } from './icons.js';
 import { byZone, hasZones, isUp, quarantinesReplica, stallsReplica, zoneName } from './nodes.js';
 import { mayOperate } from './rights.js';
 import { FAILOVER, isWitness } from './survival.js';
-import { badge, card, legend, marked, note, numeric, table } from './widgets.js';
+import { badge, card, legend, marked, note, notice, numeric, table } from './widgets.js';
 
 /**
  * @typedef {{ node: string, health: keyof MARKS, text: string, isUpToDate: boolean, replica?: object }} Member
@@ -82,7 +82,7 @@ export function replicaGrid(nodes, groups, session) {
   const about = `Select a group to see its indexes and sizes${mayOperate(session) ? ' or to change its leader' : ''}.`;
   const grid = html.table({ class: classes('replicas', isRoomy && 'roomy', hasLongIds && 'long-ids') },
     html.thead(hasZones(nodes) && zoneRow(zones), nodeRow(columns)),
-    html.tbody(leaderlessFirst.map(group => groupRow(group, columns, session))));
+    html.tbody(leaderlessFirst.map(group => groupRow(group, columns, () => showGroup(group, groups, session)))));
   const marks = Object.entries(MARKS).filter(([health]) => health !== 'witness' || nodes.some(({ id }) => isWitness(id)));
   return card({ title: 'Replicas', about },
     html.div({ class: 'scroller', role: 'region', 'aria-label': 'Groups and nodes', tabindex: 0 }, grid),
@@ -98,7 +98,7 @@ const nodeRow = columns => html.tr(html.th({ class: 'group' }, 'Group'),
   html.th({ class: 'number first-of-zone' }, 'Term'), html.th({ class: 'number' }, 'Committed'),
   html.th({ class: 'number' }, 'Check'));
 
-function groupRow(group, columns, session) {
+function groupRow(group, columns, onOpen) {
   const cell = ({ node, edge }) => {
     // A node also lists the groups of which it is getting a replica.
     const member = group.members.find(each => each.node === node.id)
@@ -106,7 +106,7 @@ function groupRow(group, columns, session) {
     return html.td({ class: edge, title: member && `${group.id} on ${node.id}: ${member.text}` },
       member && mark(member.health, member.text));
   };
-  const open = button(group.id, () => showGroup(group, session), { class: 'plain', 'aria-label': `Group ${group.id}` });
+  const open = button(group.id, onOpen, { class: 'plain', 'aria-label': `Group ${group.id}` });
   const isKnown = group.committed !== undefined;
   return html.tr(
     html.th({ class: 'group', scope: 'row' }, open, !group.leader && html.small({ class: 'failure' }, 'no leader'),
@@ -126,7 +126,7 @@ function sizeOn(node, size) {
 
 const failoverNote = state => html.p(badge(FAILOVER[state].tone, `failover ${state}`), ` ${FAILOVER[state].meaning}.`);
 
-function showGroup(group, session) {
+function showGroup(group, groups, session) {
   const row = ({ node, health, text, replica }) => [node, badge(MARKS[health].tone, text),
     ...['term', 'commitIndex', 'lastApplied', 'snapshotIndex'].map(name => replica ? count(replica[name]) : '–'),
     ...[replica?.memoryBytes, replica?.diskBytes].map(size => sizeOn(node, size))];
@@ -138,5 +138,17 @@ function showGroup(group, session) {
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
   if (!mayTransfer) return inform(`Group ${group.id}`, details);
   ask(`Group ${group.id}`, 'Transfer', node => send('POST', `groups/${group.id}/leader`, node), details,
-    choice('Transfer leadership to', 'node', successors), note('Writes pause briefly.'));
+    choice('Transfer leadership to', 'node', successors), note('Writes pause briefly.'), balanceWarning(group, groups, successors));
+}
+
+/** Balancing spreads the leaders of all groups except meta. The warning goes once the cluster has said that balancing is off. */
+function balanceWarning(group, groups, successors) {
+  const ledBy = node => groups.filter(each => each.leader === node && each.id !== 'meta').map(each => each.id);
+  const leaders = successors.filter(node => ledBy(node).length > 0);
+  if (group.id === 'meta' || leaders.length === 0) return false;
+  const warning = notice('warning', html.strong('Balancing may undo this within seconds'),
+    html.p('It spreads the leaders evenly. ', leaders.map(node => `${node} already leads ${someIds(ledBy(node))}. `),
+      'To keep the new leader, first run ', html.code('flotilla balance off')));
+  get('balance').then(({ enabled }) => enabled || warning.remove(), () => {});
+  return warning;
 }

@@ -1,10 +1,12 @@
 // The rows of one table, and the versions of one row.
 
 import { get, link, query, send, unlessMissing } from './api.js';
+import { cellPanel, timeOf } from './cell.js';
+import { deleting, unlessChanged } from './conflict.js';
 import { action, button, field, prefixSearch } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { bytes, hexOf, plural, textOf, visible } from './format.js';
+import { bytes, fromBase64, hexOf, plural, textOf, toBase64, visible } from './format.js';
 import { mayWrite } from './rights.js';
 import { valueField } from './value.js';
 import { ACTIONS, card, empty, facts, heading, keyText, long, marked, note, orProblem, table } from './widgets.js';
@@ -19,13 +21,19 @@ const LISTED_CHARACTERS = 60;
 
 export const rulesOf = ({ versions, maxAge }) => `${plural(versions, 'version')}${maxAge ? `, for ${maxAge}` : ''}`;
 
-export function rows({ parameters, session }) {
-  const [name, prefix, cursor, row] = ['table', 'prefix', 'cursor', 'row'].map(each => parameters.get(each) || null);
+export function rows({ parameters, session, refresh }) {
+  const [name, prefix, cursor, row, column, timestamp] =
+    ['table', 'prefix', 'cursor', 'row', 'column', 'timestamp'].map(each => parameters.get(each) || null);
   const place = { table: name, prefix, cursor };
   const isWritable = mayWrite(session, `tables/${name}/`);
+  const panel = cellPanel({ column, timestamp }, isWritable, refresh);
+  const readChosen = async () => {
+    const found = await readRow(name, row);
+    return [found && column && panel(rowPath(name, row), found.cells), cellsOf(place, row, found, isWritable)];
+  };
   return async () => {
     const [{ families }, list, cells] = await Promise.all([get(`tables/${encodeURIComponent(name)}`),
-      orProblem(listOf(place, row)), row && orProblem(cellsOf(name, row, isWritable))]);
+      orProblem(listOf(place, row)), row && orProblem(readChosen())]);
     const names = Object.keys(families);
     const tools = [html.a({ href: '#tables' }, 'All tables'),
       isWritable && button('Set a cell', () => set(place, row, `${names[0]}:`), { class: 'primary' })];
@@ -80,43 +88,66 @@ async function listOf(place, chosen) {
     cursor && html.p(html.a({ href: link('tables', { ...place, cursor }) }, 'Next page'))];
 }
 
-async function cellsOf(name, row, isWritable) {
-  const found = await get(`${rowPath(name, row)}?${query({ versions: MAX_VERSIONS })}`).catch(unlessMissing);
+const readRow = (name, row) => get(`${rowPath(name, row)}?${query({ versions: MAX_VERSIONS })}`).catch(unlessMissing);
+const isCut = ({ cells, cursor }) => Boolean(cursor) || cells.length > SHOWN_CELLS;
+const cellLine = ({ column, timestamp, value }) => [keyText(column), timeOf(timestamp), valueOf(value)];
+
+const cellTable = (found, columns, line) => [
+  table(['Column', 'Version', long('Value'), ...columns], found.cells.slice(0, SHOWN_CELLS).map(line)),
+  isCut(found) && note('Only the first cells are shown.')];
+
+function cellsOf(place, row, found, isWritable) {
   if (!found) return card({ title: keyText(row) }, empty('This row has no cells'));
-  const line = ({ column, timestamp, value }) => [keyText(column), timeOf(timestamp), valueOf(value),
-    isWritable && action('Delete', `${visible(column)} at ${timestamp}`, () => remove(name, row, column, timestamp))];
-  const removeRow = () => ask(`Delete ${visible(row)}`, 'Delete the row', () => send('DELETE', rowPath(name, row)),
-    note('All its columns are deleted with all their versions, and cannot be restored.'));
-  return card({ title: keyText(row), tools: isWritable && action('Delete row', visible(row), removeRow) },
-    table(['Column', 'Version', long('Value'), ACTIONS], found.cells.slice(0, SHOWN_CELLS).map(line)),
-    (found.cursor || found.cells.length > SHOWN_CELLS) && note('Only the first cells are shown.'));
+  const line = (cell, i) => {
+    const { column, timestamp } = cell;
+    const subject = `${visible(column)} at ${timestamp}`;
+    const isNewest = found.cells[i - 1]?.column !== column;
+    const open = () => location.hash = link('tables', { ...place, row, column, timestamp: isNewest ? null : timestamp });
+    return [...cellLine(cell),
+      [action('Open', subject, open), isWritable && action('Delete', subject, () => remove(place.table, row, cell))]];
+  };
+  const tools = isWritable && action('Delete row', visible(row), () => removeRow(place.table, row, found));
+  return card({ title: keyText(row), tools }, cellTable(found, [ACTIONS], line));
 }
 
-const timeOf = micros => html.span({ title: `Timestamp ${micros}` },
-  new Date(micros / 1000).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' }));
-
 function valueOf(base64, cut = String) {
-  const value = Uint8Array.from(atob(base64), character => character.charCodeAt(0));
+  const value = fromBase64(base64);
   const text = textOf(value);
   return text ? keyText(cut(text))
     : [marked('key', hexOf(value.slice(0, SHOWN_BYTES))), marked('quiet', `(${bytes(value.length)})`)];
 }
 
-const base64Of = text => btoa(Array.from(new TextEncoder().encode(text), byte => String.fromCharCode(byte)).join(''));
-
 function set(place, chosenRow, firstColumn) {
   const save = async ({ row, column, value }) => {
-    await send('POST', rowPath(place.table, row), { ops: [{ op: 'set', column, value: base64Of(value) }] });
+    await send('POST', rowPath(place.table, row), { ops: [{ op: 'set', column, value: toBase64(new TextEncoder().encode(value)) }] });
     location.hash = link('tables', { ...place, row });
   };
   ask('Set a cell', 'Set', save, field('Row', 'row', { value: chosenRow ?? '', required: true }),
     field('Column, as FAMILY:QUALIFIER', 'column', { value: firstColumn, required: true }), valueField('Value', ''));
 }
 
-/** Names the version that the user has seen, so that a newer one stays. */
-function remove(name, row, column, timestamp) {
-  const to = timestamp < 2 ** 53 ? timestamp + 1 : undefined;
-  ask(`Delete a version of ${visible(column)}`, 'Delete the version',
-    () => send('POST', rowPath(name, row), { ops: [{ op: 'delete', column, from: timestamp, to }] }),
+/** The operation that deletes one version. Other versions stay, including those that the user has not seen. */
+const deletionOf = ({ column, timestamp }) =>
+  ({ op: 'delete', column, from: timestamp, to: timestamp < 2 ** 53 ? timestamp + 1 : undefined });
+
+function remove(name, row, cell) {
+  ask(`Delete a version of ${visible(cell.column)}`, 'Delete the version',
+    () => send('POST', rowPath(name, row), { ops: [deletionOf(cell)] }),
     note('It cannot be restored. The other versions of the column stay.'));
+}
+
+/** No condition covers a whole row. So this deletes the versions that it has compared, and a cell that arrives meanwhile stays. */
+function removeRow(name, row, seen) {
+  const subject = {
+    noun: 'row',
+    read: () => readRow(name, row),
+    identify: ({ cells }) => cells,
+    describe: current => ['Another client has changed the row:', cellTable(current, [], cellLine)],
+  };
+  const withOlder = cell => ({ ...deletionOf(cell), from: 0 });
+  const change = deleting(current => isCut(current) ? send('DELETE', rowPath(name, row))
+    : send('POST', rowPath(name, row), { ops: current.cells.map(withOlder) }));
+  ask(`Delete ${visible(row)}`, 'Delete the row', unlessChanged(subject, seen, change),
+    note('All its columns are deleted with all their versions, and cannot be restored.'),
+    isCut(seen) && note('That includes the cells that are not shown, even if they have just changed.'));
 }

@@ -5,10 +5,10 @@ import { action, button, choice, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { listFilter } from './filter.js';
-import { byNumber, bytes, count, sortedById } from './format.js';
-import { keySpace, totalBytes } from './key-space.js';
+import { byNumber, bytes, count, someIds, sortedById } from './format.js';
+import { isUnmeasured, keySpace, totalOf } from './key-space.js';
 import {
-  ACTIONS, badge, card, empty, figures, heading, keyText, long, marked, numeric, progress, table,
+  ACTIONS, badge, card, empty, figures, heading, keyText, long, marked, notice, numeric, progress, table,
 } from './widgets.js';
 
 const ENDED_MOVES = 5;
@@ -30,13 +30,15 @@ export function shards({ refresh }) {
     const [{ shards }, { moves }, { groups }] = await Promise.all(['shards', 'moves', 'groups'].map(get));
     const ids = groups.filter(group => group.kind === 'kv').map(group => group.id).sort(byNumber);
     const running = moves.filter(isRunning);
+    const silent = [...new Set(shards.filter(isUnmeasured).map(shard => shard.group))];
     const tools = button('Add a group', () => addGroup(ids), { class: 'primary' });
     return [heading('h1', { title: 'Shards', about: 'Each shard is a range of keys in one group.', tools }),
+      silent.length > 0 && notice('warning', html.p(`No response from ${someIds(silent)}, so the totals are incomplete.`)),
       figures({
         Shards: count(shards.length),
         Groups: count(ids.length),
-        Keys: count(shards.reduce((sum, shard) => sum + shard.keys, 0)),
-        Size: bytes(totalBytes(shards)),
+        Keys: totalOf(shards, 'keys', count),
+        Size: totalOf(shards, 'bytes', bytes),
       }),
       keySpace(shards, ids, running), moveList(moves.slice(0, running.length + ENDED_MOVES)),
       shardList(filter(shards), ids, view, change)];

@@ -1,6 +1,7 @@
 // The list of tables. With the parameter `table`, the rows of one.
 
-import { get, link, request, unlessMissing } from './api.js';
+import { get, link, send, unlessMissing } from './api.js';
+import { deleting, explainExisting, unlessChanged } from './conflict.js';
 import { action, button, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
@@ -44,8 +45,8 @@ function create() {
     // The request would change the rules of an existing table, and stricter ones delete versions.
     if (await find(name)) throw new Error(`The table ${name} already exists.`);
     const named = Object.fromEntries(families.split(/[\s,]+/).filter(Boolean).map(family => [family, rules]));
-    await request(`tables/${encodeURIComponent(name)}`, { method: 'PUT', body: JSON.stringify({ families: named }),
-      headers: { 'Content-Type': 'application/json', 'Flotilla-Revision': 0 } });
+    await send('PUT', `tables/${encodeURIComponent(name)}`, { families: named }, { 'Flotilla-Revision': 0 })
+      .catch(explainExisting(`table ${name}`));
     location.hash = link('tables', { table: name });
   };
   ask('New table', 'Create', save,
@@ -58,10 +59,16 @@ function create() {
 
 /** Drops the table that the list has shown, and no later one with its name. */
 function drop(name, incarnation) {
-  const headers = { 'Flotilla-Incarnation': incarnation };
-  const dropAll = async () => {
-    const { status } = await request(`tables/${name}`, { method: 'DELETE', headers });
-    if (status === 202) await dropAll().catch(unlessMissing);
+  const subject = {
+    noun: 'table',
+    read: () => find(name),
+    identify: each => each.incarnation,
+    describe: () => [`Another client has dropped ${name}, and created a new table with this name.`],
   };
-  ask(`Drop ${name}`, 'Drop the table', dropAll, note('All its rows are deleted, and cannot be restored.'));
+  const dropAll = async current => {
+    const { status } = await send('DELETE', `tables/${name}`, undefined, { 'Flotilla-Incarnation': current.incarnation });
+    if (status === 202) await dropAll(current).catch(unlessMissing);
+  };
+  ask(`Drop ${name}`, 'Drop the table', unlessChanged(subject, { incarnation }, deleting(dropAll, 'Drop the new table')),
+    note('All its rows are deleted, and cannot be restored.'));
 }

@@ -3,7 +3,7 @@
 import { query, request, send } from './api.js';
 import { bucketPath } from './bucket-settings.js';
 import { checkbox, field } from './controls.js';
-import { ask } from './dialog.js';
+import { ask, objection } from './dialog.js';
 import { html } from './dom.js';
 import { bytes, visible } from './format.js';
 import { findObject } from './object.js';
@@ -22,7 +22,7 @@ export function upload(bucket, folder) {
     const targets = [];
     for (const file of [...chooser.lastChild.files].filter(each => !stored.has(each))) {
       const key = values.folder.replace(/[^/]$/, '$&/') + file.name;
-      targets.push({ file, key, etag: (await findObject(bucket, key))?.etag });
+      targets.push({ file, key, etag: (await retried(() => findObject(bucket, key)))?.etag });
     }
     if (!values.replaces) refuseExisting(targets.filter(target => target.etag));
     for (const { file, ...target } of targets) {
@@ -39,24 +39,24 @@ export function upload(bucket, folder) {
 /** Names all of them, because the user may answer by replacing them. */
 function refuseExisting(existing) {
   if (existing.length === 0) return;
-  throw Object.assign(new Error('Nothing was uploaded, because these objects already exist:'),
-    { content: html.div(existing.map(({ key }) => html.p(keyText(key)))) });
+  throw objection('Nothing was uploaded, because these objects already exist:',
+    html.div(existing.map(({ key }) => html.p(keyText(key)))));
 }
 
-/** A part may be sent twice, so an election or an overloaded node does not end the upload. */
-async function putPart(path, body, attempt = 1) {
+/** Each request of an upload may be sent twice, so an election or an overloaded node does not end the upload. */
+async function retried(step, attempt = 1) {
   try {
-    return (await (await request(path, { method: 'PUT', body })).json()).etag;
+    return await step();
   } catch (error) {
     if (attempt === MAX_ATTEMPTS || !PASSING_STATUSES.includes(error.status)) throw error;
     await new Promise(resolve => setTimeout(resolve, attempt * BACKOFF_MILLIS));
-    return putPart(path, body, attempt + 1);
+    return retried(step, attempt + 1);
   }
 }
 
 /** Replaces only the object with this ETag. Without one, it replaces none. */
 async function store(file, uploads, { key, etag }, onProgress) {
-  const begun = await send('POST', `${uploads}?${query({ key, type: file.type || null })}`);
+  const begun = await retried(() => send('POST', `${uploads}?${query({ key, type: file.type || null })}`));
   const { id, partBytes, maxParts } = await begun.json();
   const path = parameters => `${uploads}/${id}?${query({ key, ...parameters })}`;
   try {
@@ -68,9 +68,10 @@ async function store(file, uploads, { key, etag }, onProgress) {
       const from = parts.length * partBytes;
       onProgress(from);
       const body = await file.slice(from, from + partBytes).arrayBuffer();
-      parts.push(await putPart(path({ part: parts.length + 1 }), body));
+      const part = await retried(() => request(path({ part: parts.length + 1 }), { method: 'PUT', body }));
+      parts.push((await part.json()).etag);
     } while (parts.length * partBytes < file.size);
-    await send('POST', path({ etag }), { parts });
+    await retried(() => send('POST', path({ etag }), { parts }));
   } catch (error) {
     await Promise.allSettled([send('DELETE', path())]); // An upload that stays behind expires.
     throw error;

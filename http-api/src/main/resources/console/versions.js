@@ -2,14 +2,26 @@
 
 import { get, link, query, send } from './api.js';
 import { bucketPath } from './bucket-settings.js';
+import { unlessChanged } from './conflict.js';
 import { action } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { bytes, dateAndTime, visible } from './format.js';
 import { mayWriteFile } from './rights.js';
-import { ACTIONS, badge, card, empty, marked, note, numeric, table } from './widgets.js';
+import { ACTIONS, badge, card, empty, facts, marked, note, numeric, table } from './widgets.js';
 
 const PAGE_VERSIONS = 20;
+
+/** The current version of an object. @type {(key: string, read: () => Promise<?object>) => import('./conflict.js').Subject<object>} */
+export const objectSubject = (key, read) => ({
+  noun: 'object',
+  read,
+  identify: ({ etag }) => etag,
+  describe: ({ sizeBytes, modifiedMillis }) => [`Another client has written ${visible(key)}, and its content has changed:`,
+    facts({ Size: bytes(sizeBytes), Modified: dateAndTime(modifiedMillis) })],
+});
+
+const readPage = ({ bucket, key }, after, limit) => get(`${bucketPath(bucket)}/versions?${query({ key, after, limit })}`);
 
 /**
  * @param {object} place the parameters of the screen. `version` is the selected version, and `older` is the page
@@ -18,13 +30,13 @@ const PAGE_VERSIONS = 20;
  */
 export async function versionsCard(place, { settings, current, find }, session) {
   const { bucket, key, older } = place;
-  const page = await get(`${bucketPath(bucket)}/versions?${query({ key, after: older, limit: PAGE_VERSIONS })}`);
+  const page = await readPage(place, older, PAGE_VERSIONS);
   const seen = await shownAsCurrent(page, current, find);
   const isEnabled = settings.versioning === 'enabled';
   const mayRestore = isEnabled && mayWriteFile(session, bucket, key);
   const row = listed => [labelOf(listed, place), listed.deleteMarker ? '' : bytes(listed.sizeBytes),
     mayRestore && !listed.current && !listed.deleteMarker
-      && action('Restore', `version ${listed.version}`, () => restore(place, listed, seen))];
+      && action('Restore', `version ${listed.version}`, () => restore(place, listed, seen, find))];
   const pageLink = (text, from) => html.a({ href: link('files', { ...place, older: from }) }, text);
   return card({ title: 'Versions', about: !isEnabled && 'Versioning is suspended. Enable it to restore a version.' },
     table(['Version', numeric('Size'), ACTIONS], page.versions.map(row), empty('No versions')),
@@ -49,13 +61,14 @@ function labelOf({ version, modifiedMillis, current, deleteMarker }, place) {
     note(dateAndTime(modifiedMillis))];
 }
 
-/** Sends the ETag that the user has seen, so that the restore fails if other content was written meanwhile. */
-function restore(place, { version, modifiedMillis }, current) {
+function restore(place, { version, modifiedMillis }, seen, find) {
   const { bucket, key } = place;
-  const copy = async () => {
+  const subject = objectSubject(key, async () => shownAsCurrent(await readPage(place, null, 1), null, find));
+  const apply = async current => {
     await send('POST', `${bucketPath(bucket)}/versions?${query({ key, version, etag: current?.etag })}`);
     location.hash = link('files', { ...place, version: null, older: null });
   };
-  ask(`Restore ${visible(key)}`, 'Restore the version', copy,
+  ask(`Restore ${visible(key)}`, 'Restore the version',
+    unlessChanged(subject, seen, { apply, anyway: 'Restore anyway', ifGone: 'Restore anyway' }),
     note(`A copy of the version from ${dateAndTime(modifiedMillis)} becomes the current version. All existing versions are kept.`));
 }

@@ -1,11 +1,11 @@
 // ZooKeeper's tree: the children of a znode, and the data, Stat and ACL of that znode or of one child.
 
 import { get, link, query, request, unlessMissing } from './api.js';
-import { button, field, form } from './controls.js';
+import { field, form, orderChoice } from './controls.js';
 import { html } from './dom.js';
 import { bytes, count, dateAndTime, duration, textOf } from './format.js';
 import { icon } from './icons.js';
-import { preview, viewsOf } from './value.js';
+import { preview, viewChooser, viewsOf } from './value.js';
 import { badge, card, empty, facts, keyText, long, marked, note, numeric, orProblem, table } from './widgets.js';
 
 const PAGE_ITEMS = 100;
@@ -21,12 +21,13 @@ const pathOf = (parent, name) => `${parent === '/' ? '' : parent}/${name}`;
 /** With the parameter `child`, the list stays at the parent, so that the user can go from one leaf to the next. */
 export function znodes({ parameters, refresh }) {
   const path = `/${namesIn(parameters.get('path') ?? '').join('/')}`;
-  const [start, child] = [parameters.get('start'), parameters.get('child')];
+  const [start, order, child] = ['start', 'order', 'child'].map(name => parameters.get(name));
   const panel = znodePanel(child ? pathOf(path, child) : path, refresh);
   return async () => {
-    const [list, details] = await Promise.all([orProblem(childList({ path, start, child })), orProblem(panel())]);
+    const [list, details] = await Promise.all([orProblem(childList({ path, start, order, child })), orProblem(panel())]);
     return html.div({ class: 'columns' },
-      html.section({ class: 'card stack' }, pathSearch(path), ancestors(path, child), list),
+      html.section({ class: 'card stack' }, pathSearch(path), ancestors(path, child),
+        orderChoice('zookeeper', { path }, order), list),
       html.div({ class: child ? 'stack chosen' : 'stack' }, details));
   };
 }
@@ -45,11 +46,11 @@ function ancestors(path, child) {
     depths.map(step));
 }
 
-async function childList({ path, start, child }) {
-  const page = await get(`zookeeper/children?${query({ path, start, limit: PAGE_ITEMS })}`).catch(unlessMissing);
+async function childList({ path, start, order, child }) {
+  const page = await get(`zookeeper/children?${query({ path, start, order, limit: PAGE_ITEMS })}`).catch(unlessMissing);
   if (!page) return null;
   const entry = ({ name, numChildren }) => {
-    const target = numChildren > 0 ? { path: pathOf(path, name) } : { path, start, child: name };
+    const target = numChildren > 0 ? { path: pathOf(path, name) } : { path, start, order, child: name };
     return html.a({ class: 'labelled', href: link('zookeeper', target), 'aria-current': name === child && 'true' },
       icon(numChildren > 0 ? 'folder' : 'file'), keyText(name));
   };
@@ -60,7 +61,8 @@ async function childList({ path, start, child }) {
   return [Boolean(start || page.next) && jump,
     table(['Child', numeric('Size'), numeric('Children')], page.children.map(row),
       empty(start ? 'No children from this name on' : 'No children')),
-    page.next && html.p(html.a({ href: link('zookeeper', { path, start: page.next }) }, 'Next page'))];
+    page.next && html.p(html.a({ href: link('zookeeper', { path, start: page.next }) }, 'Next page')),
+    order && page.children.length === PAGE_ITEMS && note(`At most the ${PAGE_ITEMS} oldest children are shown.`)];
 }
 
 const kindBadge = kind => badge(kind === 'persistent' ? 'quiet' : 'accent', kind === 'ttl' ? 'TTL' : kind);
@@ -68,12 +70,8 @@ const kindBadge = kind => badge(kind === 'persistent' ? 'quiet' : 'accent', kind
 /** Returns a function that returns the panel. It fetches the data only after a change. */
 function znodePanel(path, refresh) {
   const dataPath = `zookeeper/data?${query({ path })}`;
+  const chooseView = viewChooser(refresh);
   let data;
-  let chosenView;
-  const choose = view => {
-    chosenView = view;
-    refresh();
-  };
   const read = async () => {
     const znode = await get(`zookeeper/znode?${query({ path })}`);
     if (data?.zxid !== znode.stat.mzxid) {
@@ -85,9 +83,7 @@ function znodePanel(path, refresh) {
   return async () => {
     const znode = await read().catch(unlessMissing);
     if (!znode) return card({ title: keyText(path) }, empty('This znode does not exist'));
-    const views = data.value.length > 0 ? viewsOf(data) : [];
-    const view = views.includes(chosenView) ? chosenView : views[0];
-    const tools = views.map(each => button(each, () => choose(each), { class: 'minor', 'aria-pressed': `${each === view}` }));
+    const { view, tools } = chooseView(data.value.length > 0 ? viewsOf(data) : []);
     return [
       card({ title: [keyText(path), ' ', kindBadge(znode.kind)], tools },
         view ? preview(data, view) : note(znode.hasData ? 'The data is empty.' : 'The data is null.'),

@@ -305,6 +305,7 @@ components:
         accessControl: {type: boolean, description: Whether the responding node refuses callers without a credential.}
         anonymous: {type: boolean, description: Whether the caller has sent no credential.}
         name: {type: string, description: "Without access control, it is empty unless the caller has sent a user's token."}
+        tokenId: {type: string, description: The id of the token that the caller has sent or logged in with. Empty without one.}
         read: {type: array, items: {type: string}}
         write: {type: array, items: {type: string}}
         operate: {type: boolean}

@@ -122,11 +122,11 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: How many folders and versions to scan. A page can be empty and still have a `next`.
+          description: How many versions to scan, including those in subfolders. A page can be empty and still have a `next`.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
-          description: One page. It has all subfolders, including those that contain only old versions.
+          description: One page, with the subfolders that contain such objects. The next page may repeat the last subfolder.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BucketFolder'}

@@ -78,10 +78,14 @@ paths:
       parameters:
         - $ref: '#/components/parameters/ZnodePath'
         - {name: start, in: query, schema: {type: string}, description: Leaves out the names before this text.}
+        - name: order
+          in: query
+          description: With `created`, the only page has the oldest children, and `start` is not allowed.
+          schema: {type: string, enum: [name, created], default: name}
         - $ref: '#/components/parameters/ZooKeeperLimit'
       responses:
         '200':
-          description: A page of children, ordered by name.
+          description: A page of children.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ZnodeChildren'}

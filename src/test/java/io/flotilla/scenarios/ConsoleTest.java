@@ -239,7 +239,7 @@ class ConsoleTest {
     browser.type(Keys.END, Keys.LEFT, "0", Keys.TAB, Keys.ENTER);
     browser.awaitText("Another client has written");
     assertThat(browser.driver.findElement(By.tagName("dialog")).getText()).contains("\"orders\": 12345678901234567890");
-    browser.press("Save");
+    browser.press("Overwrite");
     browser.awaitText("config/limits version 3");
 
     browser.awaitText("Version 3 Size 15 B Time left");
@@ -298,8 +298,8 @@ class ConsoleTest {
     browser.press("Edit");
     cluster.expect(200, "PUT", path, "west");
     browser.type(Keys.END, "!", Keys.TAB, Keys.ENTER);
-    browser.awaitText("Save again to overwrite it. west");
-    browser.press("Save");
+    browser.awaitText("Another client has written version 2: west");
+    browser.press("Overwrite");
     browser.awaitText("Size 12 B <b>east</b>!");
     browser.awaitClosed();
     assertThat(browser.textOf("main td a")).isEqualTo("<i>site/?#");

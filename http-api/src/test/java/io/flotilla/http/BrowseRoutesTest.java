@@ -82,6 +82,13 @@ class BrowseRoutesTest {
   }
 
   @Test
+  void theOldestChildrenComeFirstByCreation() {
+    List.of("/lock", "/lock/c", "/lock/d", "/lock/a", "/lock/b").forEach(path -> create(path, null, PERSISTENT));
+
+    assertThat(get(server, "children?path=/lock&order=created&limit=3").findValuesAsString("name")).containsExactly("c", "d", "a");
+  }
+
+  @Test
   void childrenShowTheirKinds() {
     create("/kinds", null, PERSISTENT);
     create("/kinds/e", new byte[3], EPHEMERAL);
@@ -180,6 +187,8 @@ class BrowseRoutesTest {
       znode?path=                  | 400 | query parameter path: must be a valid path
       data?path=/zookeeper/        | 400 | query parameter path: must be a valid path
       children?path=/a%00b         | 400 | query parameter path: must be a valid path
+      children?order=age           | 400 | query parameter order: must be name or created, not 'age'
+      children?order=created&start=a | 400 | query parameter start: not allowed
       children?limit=1001          | 400 | query parameter limit
       sessions?limit=0             | 400 | query parameter limit
       sessions?start=26            | 400 | query parameter start: must be 0x and

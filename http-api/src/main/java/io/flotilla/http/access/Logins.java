@@ -41,7 +41,8 @@ public final class Logins {
     }
   }
 
-  private record SessionJson(boolean accessControl, boolean anonymous, String name, @JsonUnwrapped Permissions permissions) {}
+  private record SessionJson(boolean accessControl, boolean anonymous, String name, String tokenId,
+      @JsonUnwrapped Permissions permissions) {}
 
   private record LinkJson(String token, long ttlMillis) {}
 
@@ -106,8 +107,8 @@ public final class Logins {
   private CompletionStage<Response> show(Call call) {
     call.query();
     Caller caller = call.caller();
-    return CompletableFuture.completedFuture(
-        Answers.json(new SessionJson(settings.controlsAccess(), caller.isAnonymous(), caller.name(), caller.permissions())));
+    return CompletableFuture.completedFuture(Answers.json(
+        new SessionJson(settings.controlsAccess(), caller.isAnonymous(), caller.name(), caller.tokenId(), caller.permissions())));
   }
 
   private CompletionStage<Response> logIn(Call call) {

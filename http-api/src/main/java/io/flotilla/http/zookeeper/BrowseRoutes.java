@@ -81,10 +81,23 @@ public final class BrowseRoutes {
   }
 
   private CompletionStage<Response> children(Call call) {
-    QueryParameters query = call.query("path", "start", "limit");
+    QueryParameters query = call.query("path", "start", "order", "limit");
     String path = pathIn(query);
-    return ask(call, new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query)), znodeAt(path),
-        TreeReply.ChildPage.class, page -> Answers.json(BrowseJson.children(page)));
+    return ask(call, childrenQuery(path, query), znodeAt(path), TreeReply.ChildPage.class, page -> Answers.json(BrowseJson.children(page)));
+  }
+
+  private static TreeQuery childrenQuery(String path, QueryParameters query) {
+    String order = query.string("order").orElse("name");
+    return switch (order) {
+      case "name" -> new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query));
+      case "created" -> {
+        if (query.string("start").isPresent()) {
+          throw Problem.badRequest("query parameter start: not allowed with order=created").refused();
+        }
+        yield new TreeQuery.ListOldestChildren(path, limitIn(query));
+      }
+      default -> throw Problem.badRequest("query parameter order: must be name or created, not '%s'".formatted(order)).refused();
+    };
   }
 
   private CompletionStage<Response> sessions(Call call) {
@@ -115,6 +128,8 @@ public final class BrowseRoutes {
     return tree.ask(query, LIMIT).thenCompose(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.NotFound _) ->
           throw Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist").refused();
+      case TreeOutcome.Replied(TreeReply.Malformed _) -> throw Problem.of(Problem.Kind.CONFLICT,
+          "the leader of %s does not know this request; finish the upgrade first".formatted(TreeClient.GROUP)).refused();
       case TreeOutcome.Replied(var reply) -> answer.apply(expected.cast(reply)).thenApply(call.reads()::counted);
       case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
           throw Problem.unavailable("the group %s has not responded in time".formatted(TreeClient.GROUP), 1).refused();

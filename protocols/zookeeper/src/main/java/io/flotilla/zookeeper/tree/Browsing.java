@@ -5,9 +5,11 @@ import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Jute;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Answers an administrator's queries. They need no session and bypass ACLs. No reply has the hash of a password. */
@@ -43,10 +45,31 @@ final class Browsing {
   TreeReply children(TreeQuery.ListChildren query) {
     return ifFound(tree.znodes.get(query.path()), _ -> {
       Page<TreeReply.Child> page = new Page<>(query.limit());
-      tree.znodes.visitChildrenFrom(query.path(), query.start(), (name, child) -> page.offer(
-          new TreeReply.Child(name, child.kind(), child.stat().getDataLength(), child.children().count()), name));
+      tree.znodes.visitChildrenFrom(query.path(), query.start(), (name, child) -> page.offer(childOf(name, child), name));
       return new TreeReply.ChildPage(page.items, page.nextStart(TreeReply.Child::name));
     });
+  }
+
+  /** The children of one multi share their zxid, and stay in the order of their names. */
+  TreeReply oldestChildren(TreeQuery.ListOldestChildren query) {
+    record Dated(long zxid, TreeReply.Child child) {}
+    return ifFound(tree.znodes.get(query.path()), _ -> {
+      NavigableSet<Dated> oldest = new TreeSet<>(Comparator.comparingLong(Dated::zxid).thenComparing(each -> each.child.name()));
+      tree.znodes.visitChildrenFrom(query.path(), "", (name, child) -> {
+        oldest.add(new Dated(child.created().zxid(), childOf(name, child)));
+        if (oldest.size() > query.limit()) {
+          oldest.removeLast();
+        }
+        return true;
+      });
+      Page<TreeReply.Child> page = new Page<>(query.limit());
+      oldest.forEach(each -> page.offer(each.child, each.child.name()));
+      return new TreeReply.ChildPage(page.items, Optional.empty());
+    });
+  }
+
+  private static TreeReply.Child childOf(String name, Znode child) {
+    return new TreeReply.Child(name, child.kind(), child.stat().getDataLength(), child.children().count());
   }
 
   TreeReply sessions(TreeQuery.ListSessions query) {

@@ -57,7 +57,8 @@ final class SlowRequests {
     }
     try {
       TreeQuery query = TreeQuery.CODEC.decode(bytes);
-      return query instanceof TreeQuery.ReadPiece || (query instanceof TreeQuery.Read(var run) && visitsAll(run));
+      return query instanceof TreeQuery.ReadPiece || query instanceof TreeQuery.ListOldestChildren
+          || (query instanceof TreeQuery.Read(var run) && visitsAll(run));
     } catch (MalformedException _) {
       return false;
     }

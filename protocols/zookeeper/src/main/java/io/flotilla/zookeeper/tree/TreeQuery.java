@@ -45,6 +45,10 @@ public sealed interface TreeQuery {
   /** The reply is {@link TreeReply.ChildPage}. */
   record ListChildren(String path, String start, int limit) implements TreeQuery {}
 
+  /** The reply is a {@link TreeReply.ChildPage} in the order of creation. It has no next page. */
+  @Since(8)
+  record ListOldestChildren(String path, int limit) implements TreeQuery {}
+
   /** The reply is {@link TreeReply.SessionPage}. */
   record ListSessions(long start, int limit) implements TreeQuery {}
 

@@ -139,6 +139,7 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
       case TreeQuery.Describe(var path)         -> Optional.of(new Browsing(tree).describe(path));
       case TreeQuery.GetData(var path)          -> Optional.of(new Browsing(tree).data(path));
       case TreeQuery.ListChildren list          -> Optional.of(new Browsing(tree).children(list));
+      case TreeQuery.ListOldestChildren list    -> Optional.of(new Browsing(tree).oldestChildren(list));
       case TreeQuery.ListSessions list          -> Optional.of(new Browsing(tree).sessions(list));
       case TreeQuery.ListEphemerals list        -> Optional.of(new Browsing(tree).ephemerals(list));
     };
