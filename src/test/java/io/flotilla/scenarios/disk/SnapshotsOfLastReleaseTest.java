@@ -149,8 +149,8 @@ class SnapshotsOfLastReleaseTest {
         "-cp", release.classPath(Program.NODE) + File.pathSeparator + tests, TableReader.class.getName()));
     Path database = folder.resolve("n1/rocksdb");
     Path snapshots = database.resolve("records/snapshots");
-    try (Stream<Path> files = Stream.concat(Files.list(database), Files.walk(snapshots))) {
-      List<Path> tables = files.filter(file -> file.toString().endsWith(".sst")).toList();
+    try (Stream<Path> ofJournal = Files.list(database); Stream<Path> ofRecords = Files.walk(snapshots)) {
+      List<Path> tables = Stream.concat(ofJournal, ofRecords).filter(file -> file.toString().endsWith(".sst")).toList();
       assertThat(tables.stream().map(Path::getParent).distinct()).contains(database).hasSizeGreaterThan(spilledGroups);
       tables.forEach(table -> command.add(table.toString()));
     }
