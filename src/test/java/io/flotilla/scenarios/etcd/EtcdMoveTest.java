@@ -47,6 +47,18 @@ class EtcdMoveTest {
     }
   }
 
+  @Test
+  void aValueBeyondTheLimitIsRefusedBeforeTheImportBegins() throws Exception {
+    try (RealEtcd etcd = new RealEtcd(folder); GrpcClient source = new GrpcClient(etcd.port);
+        EtcdCluster cluster = EtcdCluster.start(folder.resolve("small"), 1, "flotilla.etcd.max-request-size=100000")) {
+      fill(source);
+      JsonNode before = cluster.nodes().expect(200, "GET", "/v1/etcd/import", "");
+
+      assertThat(cluster.flotilla("etcd import " + etcd.url()).err()).contains("the key 'large' cannot be loaded", "Nothing was imported");
+      assertThat(cluster.nodes().expect(200, "GET", "/v1/etcd/import", "")).isEqualTo(before);
+    }
+  }
+
   private static void fill(GrpcClient etcd) {
     etcd.call(Method.LEASE_GRANT, "{'ID':7,'TTL':3600}");
     etcd.call(Method.LEASE_GRANT, "{'ID':8,'TTL':3600}");
