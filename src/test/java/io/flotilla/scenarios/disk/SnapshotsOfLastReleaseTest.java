@@ -155,7 +155,7 @@ class SnapshotsOfLastReleaseTest {
       tables.forEach(table -> command.add(table.toString()));
     }
 
-    Cli.Result result = Cli.run(new ProcessBuilder(command));
+    Cli.Result result = Cli.run(new ProcessBuilder(command).directory(folder.toFile()));
 
     assertThat(result.status()).as(result.err()).isZero();
   }
