@@ -4,6 +4,7 @@ import io.flotilla.backup.BadFileException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds out whether the quotation marks of a file enclose cells, or are text. Any line may decide that, so it reads all. */
 final class QuoteChoice {
@@ -26,15 +27,30 @@ final class QuoteChoice {
     QUOTING
   }
 
+  /** How far a reading gets. */
+  private enum Outcome {
+    /** It stops at a line that cannot be read, such as one with a wrong quotation mark. */
+    BROKEN,
+    /** Some line does not have the header's cells. */
+    UNEVEN,
+    FITS
+  }
+
   /**
-   * A reading without a wrong quotation mark.
+   * One reading of the file. A broken one has the evidence of the lines before its mistake.
    *
-   * @param fits whether each line has the header's cells
    * @param place the first line with the strongest evidence
    */
-  private record Trial(boolean fits, Evidence evidence, String place) {
+  private record Trial(Quotes quotes, Outcome outcome, Evidence evidence, String place) {
     boolean isConclusive() {
-      return fits && (evidence == Evidence.NO_QUOTES || evidence == Evidence.QUOTING);
+      return outcome == Outcome.FITS && (evidence == Evidence.NO_QUOTES || evidence == Evidence.QUOTING);
+    }
+
+    void throwIfPossible() throws BadFileException {
+      if (outcome != Outcome.BROKEN && evidence.compareTo(Evidence.STRAY_QUOTES) > 0) {
+        throw new BadFileException(place, "the quotation marks may enclose a cell, or be a part of its text; choose %s, or %s"
+            .formatted(quotes.option(), Quotes.NONE.option()));
+      }
     }
   }
 
@@ -46,44 +62,45 @@ final class QuoteChoice {
     this.delimiter = delimiter;
   }
 
-  /** Refuses a file that has two readings. If it has none, the usual one is returned, and reports the mistake. */
+  /**
+   * Refuses a file that has two readings. If it has none, the likeliest one is returned, and reports the mistake. A file that shows
+   * quoting before its mistake is damaged. Otherwise a truncated file would be imported with all its quotation marks.
+   */
   Quotes choose() throws IOException {
-    Optional<Trial> usual = trial(Quotes.DOUBLE);
-    if (usual.filter(Trial::isConclusive).isPresent() || trial(Quotes.NONE).filter(Trial::fits).isEmpty()) {
+    Trial usual = trial(Quotes.DOUBLE);
+    if (usual.isConclusive() || trial(Quotes.NONE).outcome != Outcome.FITS) {
       return Quotes.DOUBLE;
     }
-    throwIfPossible(usual, Quotes.DOUBLE);
-    throwIfPossible(trial(Quotes.BACKSLASH), Quotes.BACKSLASH);
-    return Quotes.NONE;
+    usual.throwIfPossible();
+    Trial escaped = trial(Quotes.BACKSLASH);
+    escaped.throwIfPossible();
+    return Stream.of(usual, escaped).filter(trial -> trial.evidence == Evidence.QUOTING).map(Trial::quotes).findFirst().orElse(Quotes.NONE);
   }
 
-  private static void throwIfPossible(Optional<Trial> trial, Quotes quotes) throws BadFileException {
-    if (trial.isPresent() && trial.get().evidence.compareTo(Evidence.STRAY_QUOTES) > 0) {
-      throw new BadFileException(trial.get().place, "the quotation marks may enclose a cell, or be a part of its text; choose %s, or %s"
-          .formatted(quotes.option(), Quotes.NONE.option()));
-    }
-  }
-
-  private Optional<Trial> trial(Quotes quotes) throws IOException {
+  private Trial trial(Quotes quotes) throws IOException {
     CsvLines lines = file.linesWith(quotes);
+    Outcome outcome = Outcome.FITS;
+    Evidence strongest = Evidence.NO_QUOTES;
+    String place = "";
     try {
       CsvLines.Line header = lines.next().orElseThrow();
-      Evidence strongest = header.enclosedCells().isEmpty() ? Evidence.NO_QUOTES : Evidence.QUOTING;
-      String place = header.place();
+      strongest = header.enclosedCells().isEmpty() ? Evidence.NO_QUOTES : Evidence.QUOTING;
+      place = header.place();
       int width = header.width();
-      boolean fits = true;
       for (Optional<CsvLines.Line> next = lines.next(); next.isPresent(); next = lines.next()) {
-        fits &= next.get().fits(width);
+        if (!next.get().fits(width)) {
+          outcome = Outcome.UNEVEN;
+        }
         Evidence evidence = evidenceOf(next.get());
         if (evidence.compareTo(strongest) > 0) {
           strongest = evidence;
           place = next.get().place();
         }
       }
-      return Optional.of(new Trial(fits, strongest, place));
     } catch (BadFileException _) {
-      return Optional.empty();
+      outcome = Outcome.BROKEN;
     }
+    return new Trial(quotes, outcome, strongest, place);
   }
 
   private Evidence evidenceOf(CsvLines.Line line) {

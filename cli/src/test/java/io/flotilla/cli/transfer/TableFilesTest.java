@@ -126,6 +126,20 @@ class TableFilesTest {
         .containsEntry("1", Map.of("f:title", "\"Hello,\" she said.")).containsEntry("4", Map.of("f:title", "\"Hello.\""));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '#', textBlock = """
+      `id`|`title`/`a`|`Home`/`b`|`Abo             # line 3: a quotation mark is not closed
+      `id`|`title`/`a`|`The 12` one`/`b`|`About`   # line 2: a quotation mark is not closed
+      `id`|`ti`tle`/`a`|`Home`/`b`|`About`         # line 1: a quotation mark is not closed
+      id|title/a|`x ``y```/b|`Abo                  # line 3: a quotation mark is not closed
+      id|title/a|`x \\`y\\``/b|`Abo                # line 3: a quotation mark is not closed
+      `id`|`title`/`a`|`x \\`y\\``                 # line 1: the quotation marks may enclose a cell
+      """)
+  void aWrongQuotationMarkDoesNotTurnTheOthersIntoText(String file, String message) {
+    assertThatThrownBy(() -> csv(file.replace('|', '\t'))).isInstanceOf(BadFileException.class)
+        .hasMessageStartingWith(message).hasMessageContaining("--quotes");
+  }
+
   @Test
   void aLineBeyondTheSampleDecidesAboutQuotationMarks() throws IOException {
     String start = "id|title/a|`Hello.`/" + "b|%s/".formatted("x".repeat(1_000)).repeat(300);
