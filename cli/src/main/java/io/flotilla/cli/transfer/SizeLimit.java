@@ -17,6 +17,8 @@ final class SizeLimit {
   private static final int FIRST_PROBE_BYTES = 1 << 10;
   /** A node closes the connection if a body is far above its limit, and then its answer may be lost. */
   private static final int MAX_LEAP_BYTES = 4 << 20;
+  /** A node discards a refused body of up to this size. So only up to here may a probe be larger than the size in question. */
+  private static final int MAX_DISCARDED_BYTES = 8 << 20;
   private static final Pattern LIMIT = Pattern.compile("at most (\\d+) are allowed");
   /** A node looks at a request's condition and at the quotas only after its size. */
   private static final Set<Integer> PASSED = Set.of(HTTP_OK, HTTP_PRECON_FAILED, HTTP_FORBIDDEN);
@@ -39,7 +41,7 @@ final class SizeLimit {
   boolean allows(long bytes) throws IOException {
     while (bytes > allowedBytes && !isKnown) {
       long wanted = Math.max(Math.min(bytes, MAX_LEAP_BYTES), 2 * allowedBytes);
-      probeWith(Math.toIntExact(Math.max(FIRST_PROBE_BYTES, wanted)));
+      probeWith(Math.toIntExact(Math.clamp(wanted, FIRST_PROBE_BYTES, Math.max(bytes, MAX_DISCARDED_BYTES))));
     }
     return bytes <= allowedBytes;
   }
