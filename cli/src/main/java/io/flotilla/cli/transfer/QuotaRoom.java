@@ -62,7 +62,10 @@ final class QuotaRoom {
     return accounts.stream().anyMatch(account -> account.covers(entry));
   }
 
-  /** The entry's key gets a value of this size, in place of the stored one. */
+  /**
+   * The entry's key gets a value of this size, in place of the stored one. A value that shrinks makes no room, because the nodes
+   * learn of freed bytes only seconds later.
+   */
   void book(Entry entry, Optional<byte[]> stored, long valueBytes) throws BadFileException {
     long moreBytes = stored.isPresent() ? valueBytes - stored.get().length : entry.key().utf8().length + valueBytes;
     for (Account account : accounts) {
@@ -73,7 +76,7 @@ final class QuotaRoom {
         throw entry.refused("the quota of '%s' allows %s, and has room only for the input before this; delete data, or have the quota raised"
             .formatted(Printable.line(account.prefix), account.reachedLimit()));
       }
-      account.bytes += moreBytes;
+      account.bytes += Math.max(0, moreBytes);
       account.keys += stored.isPresent() ? 0 : 1;
     }
   }

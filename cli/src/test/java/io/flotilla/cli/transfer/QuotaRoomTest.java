@@ -1,0 +1,63 @@
+package io.flotilla.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.kv.Key;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class QuotaRoomTest {
+  private static final String FULL_QUOTA = """
+      {"quotas":[{"prefix":"a/","limit":{"bytes":1000},"used":{"bytes":1000,"keys":3}}]}""";
+  private static final Optional<byte[]> STORED = Optional.of(new byte[100]);
+
+  private static final class Options {
+    @CommandLine.Mixin
+    EndpointOptions endpoints;
+  }
+
+  @Test
+  void aValueThatShrinksMakesNoRoomForALaterOne() throws IOException {
+    QuotaRoom room = fullRoom();
+    room.book(entryIn(1), STORED, 10);
+    room.book(entryIn(2), STORED, 100);
+
+    assertThatThrownBy(() -> room.book(entryIn(3), STORED, 101))
+        .isInstanceOf(BadFileException.class).hasMessageStartingWith("line 3: the quota of 'a/'");
+  }
+
+  private static Entry entryIn(int line) {
+    return new Entry("line " + line, Key.of("a/" + line), new byte[0]);
+  }
+
+  private static QuotaRoom fullRoom() throws IOException {
+    HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", QuotaRoomTest::answer);
+    node.start();
+    try {
+      EndpointOptions options =
+          CommandLine.populateCommand(new Options(), "--endpoint", "http://127.0.0.1:" + node.getAddress().getPort()).endpoints;
+      return new QuotaRoom(new Retries(options.open(), Retries.USUAL_LIMIT, new PrintWriter(new StringWriter())));
+    } finally {
+      node.stop(0);
+    }
+  }
+
+  private static void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(200, 0);
+      exchange.getResponseBody().write(FULL_QUOTA.getBytes(UTF_8));
+    }
+  }
+}
