@@ -93,17 +93,17 @@ async function folderList({ bucket, prefix, view, after, key }, session) {
     page.next && html.p(html.a({ href: link('files', { bucket, prefix, view, after: page.next }) }, 'Next page'))];
 }
 
-/** A page of the API may be empty, or repeat the last folder of the previous page. */
+/** A page of the API may be empty and still have a next one. */
 async function readDeleted(bucket, prefix, after) {
-  const [folders, objects] = [new Set(), []];
+  const [folders, objects] = [[], []];
   let scans = 0;
   do {
     const page = await get(`${bucketPath(bucket)}/deleted?${query({ prefix, after, limit: SCANNED_VERSIONS })}`);
-    page.folders.forEach(folder => folders.add(folder));
+    folders.push(...page.folders);
     objects.push(...page.objects);
     after = page.next;
-  } while (after && folders.size + objects.length < PAGE_ITEMS && ++scans < MAX_SCANS);
-  return { folders: [...folders], objects, next: after };
+  } while (after && folders.length + objects.length < PAGE_ITEMS && ++scans < MAX_SCANS);
+  return { folders, objects, next: after };
 }
 
 function readableParts(bucket, session) {

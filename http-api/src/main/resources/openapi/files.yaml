@@ -122,11 +122,11 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: How many versions to scan, including those in subfolders. A page can be empty and still have a `next`.
+          description: How many versions to scan in the folder, and how many in its subfolders. A page can be empty and still have a `next`.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
-          description: One page, with the subfolders that contain such objects. The next page may repeat the last subfolder.
+          description: One page. The folder's own objects come first, and then the subfolders that contain such objects, each once.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BucketFolder'}

@@ -65,38 +65,26 @@ public final class BucketRoutes {
   }
 
   private CompletionStage<Response> folder(Call call) {
-    Listing listing = listingOf(call, "/");
+    Listing listing = listingOf(call, ObjectName.MAX_KEY_BYTES);
     return calls.answer(call.reads(), store -> {
       NamespaceReply.ObjectPage page = store.list(listing);
       return new FolderJson(page.commonPrefixes(), page.objects().stream().map(ListedJson::of).toList(), page.next());
     });
   }
 
-  /**
-   * It scans the subfolders too, because only their versions show whether they have a deleted object. The next page may skip the
-   * remaining versions of a key, because only its first version can be current.
-   */
   private CompletionStage<Response> deleted(Call call) {
-    Listing listing = listingOf(call, "");
+    Listing folder = listingOf(call, DeletedObjects.MAX_CURSOR_BYTES);
     return calls.answer(call.reads(), store -> {
-      NamespaceReply.VersionPage page = store.versions().list(listing, Optional.empty());
-      List<ListedJson> markers = page.versions().stream().filter(version -> version.isCurrent() && version.isMarker())
-          .map(version -> ListedJson.of(version.object())).toList();
-      return new FolderJson(markers.stream().flatMap(marker -> subfolderOf(marker.key(), listing).stream()).distinct().toList(),
-          markers.stream().filter(marker -> subfolderOf(marker.key(), listing).isEmpty()).toList(), page.next());
+      DeletedObjects page = DeletedObjects.pageOf(folder, listing -> store.versions().list(listing, Optional.empty()));
+      return new FolderJson(page.folders(), page.objects().stream().map(ListedJson::of).toList(), page.next());
     });
   }
 
-  private static Optional<String> subfolderOf(String key, Listing listing) {
-    int slash = key.indexOf('/', listing.prefix().length());
-    return slash < 0 ? Optional.empty() : Optional.of(key.substring(0, slash + 1));
-  }
-
-  private static Listing listingOf(Call call, String delimiter) {
+  private static Listing listingOf(Call call, int maxCursorBytes) {
     QueryParameters query = call.query("prefix", "after", "limit");
     String prefix = ObjectNames.keyIn(query, "prefix");
-    return new Listing(ObjectNames.readableBucket(call, prefix), prefix, delimiter,
-        ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
+    return new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
+        ObjectNames.textIn(query, "after", maxCursorBytes), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
   }
 
   private CompletionStage<Response> settings(Call call) {

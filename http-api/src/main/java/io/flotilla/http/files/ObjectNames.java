@@ -62,12 +62,16 @@ final class ObjectNames {
 
   /** Empty if the parameter is missing. */
   static String keyIn(QueryParameters query, String name) {
-    String key = query.string(name).orElse("");
-    if (key.indexOf('\0') >= 0 || key.getBytes(StandardCharsets.UTF_8).length > ObjectName.MAX_KEY_BYTES) {
-      throw Problem.badRequest("query parameter %s: must have at most %d bytes of UTF-8, and no NUL"
-          .formatted(name, ObjectName.MAX_KEY_BYTES)).refused();
+    return textIn(query, name, ObjectName.MAX_KEY_BYTES);
+  }
+
+  /** Empty if the parameter is missing. */
+  static String textIn(QueryParameters query, String name, int maxBytes) {
+    String text = query.string(name).orElse("");
+    if (text.indexOf('\0') >= 0 || text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
+      throw Problem.badRequest("query parameter %s: must have at most %d bytes of UTF-8, and no NUL".formatted(name, maxBytes)).refused();
     }
-    return key;
+    return text;
   }
 
   private static String requiredKey(QueryParameters query) {
