@@ -76,16 +76,13 @@ public final class SegmentScan {
   }
 
   /**
-   * For a salvage that cannot trust the list. Scans each file with the salt of its first frame. A spare does no harm, because its
-   * events are below the floor. The result is only for {@link #read}.
+   * For a salvage that cannot trust the list. Scans each file with the salt of its first frame, or with the listed one if that frame
+   * is damaged. A spare does no harm, because its events are below the floor. The result is only for {@link #read}.
    */
   public static SegmentScan ofAllFiles(SegmentFiles files, LowerTier lower) {
     SegmentScan scan = new SegmentScan(files, Optional.empty());
     return scan.after(() -> {
-      Pass pass = scan.new Pass(lower);
-      for (long number : files.numbers()) {
-        pass.scanUnlisted(number);
-      }
+      scan.new Pass(lower).runOnAllFiles(lower.segmentList().orElse(SegmentList.EMPTY));
       scan.index.sort(); // Files are reused, so their numbers do not give their order.
     });
   }
@@ -157,15 +154,32 @@ public final class SegmentScan {
       }
     }
 
-    /** The tag of the frame at offset 0 is the salt. Without a sealed length, the segment ends as an open one does. */
-    void scanUnlisted(long fileNumber) {
-      byte[] tag = new byte[Long.BYTES];
-      try {
-        files.read(fileNumber, false, 0, tag, tag.length);
-        scan(new Segment(new SegmentList.Entry(fileNumber, ByteBuffer.wrap(tag).getLong(), Optional.empty()), files.sizeOf(fileNumber)));
-      } catch (IOException _) {
-        report(Finding.UNREADABLE_FILE, fileNumber, 0);
+    void runOnAllFiles(SegmentList listed) throws IOException {
+      readMark(listed.begunCount());
+      for (long number : files.numbers()) {
+        try {
+          scan(segmentIn(number, listed.segments().stream().filter(entry -> entry.fileNumber() == number).findFirst()));
+        } catch (IOException _) {
+          report(Finding.UNREADABLE_FILE, number, 0);
+        }
       }
+    }
+
+    /** The tag of the frame at offset 0 is the salt. Without a sealed length, the segment ends as an open one does. */
+    private Segment segmentIn(long fileNumber, Optional<SegmentList.Entry> listed) throws IOException {
+      byte[] tag = new byte[Long.BYTES];
+      files.read(fileNumber, false, 0, tag, tag.length);
+      Segment tagged = new Segment(new SegmentList.Entry(fileNumber, ByteBuffer.wrap(tag).getLong(), Optional.empty()), files.sizeOf(fileNumber));
+      return listed.isEmpty() || isOtherUse(tagged, listed.get()) ? tagged : new Segment(listed.get(), tagged.fileBytes);
+    }
+
+    /** Only a valid first frame proves that the list is out of date. Another tag alone may be damage. */
+    private boolean isOtherUse(Segment tagged, SegmentList.Entry listed) throws IOException {
+      if (tagged.salt == listed.salt()) {
+        return false;
+      }
+      load(tagged, (int) Math.min(tagged.fileBytes, MAX_READ_BYTES));
+      return frameAt(0, tagged).isPresent();
     }
 
     private void readMark(long begunCount) throws IOException {

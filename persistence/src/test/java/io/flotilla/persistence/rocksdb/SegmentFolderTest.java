@@ -167,6 +167,24 @@ class SegmentFolderTest {
     assertThat(salvage(copy, "a", true)).hasSize(20);
   }
 
+  @ParameterizedTest(name = "in file {0}")
+  @ValueSource(ints = {1, 2})
+  void theSalvageTakesTheListedSaltIfTheFirstFrameIsDamagedToo(int fileNumber) throws IOException {
+    write("c", 1, 30);
+    stop();
+    start();
+    useSegments();
+    write("a", 1, 1);
+    write("b", 1, 5);
+    write("a", 2, 2);
+    write("b", 6, 8);
+    Path copy = Folders.crashImage(data, root.resolve("copy"));
+    Folders.change(copy.resolve("journal/%08d.segment".formatted(fileNumber)), bytes -> Folders.flip(bytes, 0));
+    Folders.change(Folders.largest(copy, ".sst"), bytes -> Folders.flip(bytes, bytes.length / 2));
+
+    assertThat(salvage(copy, "b", true)).hasSize(8);
+  }
+
   @Test
   void aQuarantinedCopyIsOnTheDiskOfTheDatabase(@TempDir(factory = OtherDisk.class) Path otherDisk) throws IOException {
     OtherDisk.assumeApart(otherDisk, root);
