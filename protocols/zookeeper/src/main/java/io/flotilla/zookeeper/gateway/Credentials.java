@@ -70,7 +70,7 @@ final class Credentials {
     return (withAllAliases.permissionsIn(acl) & Acl.READ) != 0;
   }
 
-  /** From now on, the caller has its aliases of these forms. Returns false if it lacks one. */
+  /** From now on, the caller has its aliases of these forms. Returns false if it has a placeholder instead of one. */
   boolean useAliases(List<DigestForm> forms) {
     boolean hasAll = aliases.need(forms);
     updateCallers();

@@ -3,6 +3,7 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.zookeeper.tree.DigestForm;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,8 +46,11 @@ final class DigestAliases {
     return all.stream();
   }
 
-  /** Those that the tree has asked for. */
+  /** Those that the tree has asked for. A user without aliases gets one placeholder, which is smaller than its digest. */
   Stream<Identity> needed() {
-    return all().filter(alias -> needed.contains(DigestForm.of(alias)));
+    Set<DigestForm> available = all().map(DigestForm::of).collect(Collectors.toSet());
+    Stream<Identity> placeholders = needed.stream().filter(form -> !available.contains(form))
+        .sorted(Comparator.comparing(DigestForm::user)).map(DigestForm::placeholder).distinct();
+    return Stream.concat(all().filter(alias -> needed.contains(DigestForm.of(alias))), placeholders);
   }
 }

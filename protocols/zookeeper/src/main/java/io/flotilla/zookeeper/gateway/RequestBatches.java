@@ -209,13 +209,11 @@ final class RequestBatches {
   }
 
   private void sendAgainWithAliases(List<DigestForm> forms) {
-    if (credentials.useAliases(forms)) {
-      endRun();
-      proceed();
-    } else {
+    if (!credentials.useAliases(forms)) {
       connection.reports().onRefused(RefusalCauses.NO_ALIAS);
-      close(CloseReason.NOT_AUTHENTICATED);
     }
+    endRun();
+    proceed();
   }
 
   private void onAnswers(List<Answer> answers) {

@@ -26,6 +26,9 @@ public record Caller(List<Identity> identities, boolean isSuperUser) {
 
   /** Whether an entry for this identity applies to the caller. */
   public boolean is(Identity named) {
+    if (DigestForm.lacksHash(named)) {
+      return false; // Otherwise it would match a placeholder, which needs no password.
+    }
     if (named.scheme().equals(Identity.IP)) {
       return identities.stream().anyMatch(own -> own.scheme().equals(Identity.IP) && AddressRange.contains(named.id(), own.id()));
     }

@@ -17,4 +17,14 @@ public record DigestForm(String user, int hashLength) {
     int colon = digest.id().indexOf(':');
     return new DigestForm(digest.id().substring(0, Math.max(0, colon)), digest.id().length() - colon - 1);
   }
+
+  /** An alias without a hash. It tells the tree that the caller has no aliases for this user. */
+  public Identity placeholder() {
+    return new Identity(Identity.DIGEST_ALIAS, user + ":");
+  }
+
+  /** No login has an empty hash, but an imported ACL may have one. */
+  static boolean lacksHash(Identity named) {
+    return named.id().endsWith(":") && (named.scheme().equals(Identity.DIGEST) || named.scheme().equals(Identity.DIGEST_ALIAS));
+  }
 }

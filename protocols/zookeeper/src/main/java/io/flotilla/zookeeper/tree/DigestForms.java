@@ -29,7 +29,7 @@ final class DigestForms {
     }
   }
 
-  /** The forms that the ACLs have for the caller's users, and for which it has sent no alias. */
+  /** The forms that the ACLs have for the caller's users, and for which it has sent neither an alias nor a placeholder. */
   List<DigestForm> missingIn(Caller caller, int level) {
     if (counts.isEmpty() || level < DigestForm.LEVEL) {
       return List.of();
@@ -45,6 +45,7 @@ final class DigestForms {
         missing.remove(DigestForm.of(own));
       }
     }
+    missing.removeIf(form -> caller.identities().contains(form.placeholder()));
     return List.copyOf(missing);
   }
 

@@ -20,6 +20,8 @@ import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DigestAliasesTest {
   private final LocalGateway gateway = new LocalGateway();
@@ -48,18 +50,36 @@ class DigestAliasesTest {
     assertThat(credentials.caller().identities()).map(Identity::user).hasSize(5).filteredOn(user -> user.startsWith("bob")).hasSize(1);
   }
 
-  @Test
-  void aLoginBeyondTheLimitIsRefusedIfItNeedsAnAlias() {
-    gateway.connect().call(Opcode.CREATE, new CreateRequest("/a", null, aclOf("user20:secret"), 0));
-    IntStream.range(0, 20).forEach(number -> logIn("user" + number + ":secret"));
-    client.call(Opcode.EXISTS, new GetDataRequest("/", false));
+  @ParameterizedTest
+  @CsvSource({"20, 6", "0, 2000"})
+  void aLoginBeyondTheLimitsLacksOnlyTheZnodesThatNeedAnAlias(int earlierLogins, int passwordBytes) {
+    String login = "ann:" + "s".repeat(passwordBytes);
+    gateway.connect().call(Opcode.CREATE, new CreateRequest("/a", null, aclOf(login), 0));
+    IntStream.range(0, earlierLogins).forEach(number -> logIn("user" + number + ":secret"));
+    logIn(login);
+
+    client.call(Opcode.CREATE, new CreateRequest("/own", null, List.of(new ACL(Acl.ALL, new Id("auth", ""))), 0));
     assertThat(client.closeReason).isEmpty();
+    client.call(Opcode.GET_DATA, new GetDataRequest("/own", false));
+    assertThat(client.lastError()).isEqualTo(ErrorCode.OK.number());
+    client.call(Opcode.GET_DATA, new GetDataRequest("/a", false));
 
-    logIn("user20:secret");
-    client.call(Opcode.EXISTS, new GetDataRequest("/", false));
-
-    assertThat(client.closeReason).contains(CloseReason.NOT_AUTHENTICATED);
+    assertThat(client.lastError()).isEqualTo(ErrorCode.NO_AUTH.number());
+    assertThat(client.closeReason).isEmpty();
     assertThat(gateway.refusals.toString()).contains("not of SHA-1");
+  }
+
+  /** An import checks neither the scheme nor the id of an ACL. */
+  @Test
+  void aUserWithoutAliasesHasOnePlaceholderThatMatchesNoAcl() {
+    Credentials credentials = new Credentials(gateway.context.settings, client);
+    credentials.onAuth(new Request.Auth("digest", ("ann:" + "s".repeat(2000)).getBytes(UTF_8)));
+
+    assertThat(credentials.useAliases(List.of(new DigestForm("ann", 44), new DigestForm("ann", 88)))).isFalse();
+
+    assertThat(credentials.caller().identities()).hasSize(2);
+    Identity placeholder = credentials.caller().identities().getLast();
+    assertThat(List.of(placeholder, new Identity(Identity.DIGEST, placeholder.id()))).noneMatch(credentials.caller()::is);
   }
 
   private void logIn(String login) {
