@@ -31,8 +31,11 @@ public interface ClientSocket {
    */
   void send(List<byte[]> frames, int answeredFrames, long answeredBytes);
 
-  /** The bytes that were passed to {@link #send}, and that the operating system has not yet taken. */
+  /** The bytes of those calls of {@link #send} that the operating system has not yet taken completely. */
   long unsentBytes();
+
+  /** All bytes that the operating system has taken so far. This also grows in the middle of a large frame. */
+  long takenBytes();
 
   /** Whether the socket has paused its reads, so that the client's pings cannot arrive. */
   boolean isPaused();

@@ -115,6 +115,10 @@ final class Outbox {
     return heldBytes - noticeBytes;
   }
 
+  long takenBytes() {
+    return socket.takenBytes();
+  }
+
   /** Here and in the socket. */
   long unsentBytes() {
     return heldBytes + socket.unsentBytes();

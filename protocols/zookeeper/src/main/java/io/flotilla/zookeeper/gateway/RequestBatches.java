@@ -341,6 +341,10 @@ final class RequestBatches {
     return asked;
   }
 
+  long takenBytes() {
+    return outbox.takenBytes();
+  }
+
   long heldEventBytes() {
     return queuedBytes + outbox.eventBytes();
   }

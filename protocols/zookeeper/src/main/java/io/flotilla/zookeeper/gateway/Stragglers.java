@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * the tree's history as its client reads. So a burst of events needs no memory here, and a slow client delays no other.
  */
 final class Stragglers {
-  /** {@code position} is before the first change that the connection lacks. */
-  private record Place(Position position, long sinceNanos) {}
+  /** {@code position} is before the first change that the connection lacks. The other two are of its last progress. */
+  private record Place(Position position, long sinceNanos, long takenBytes) {}
 
   private final Subscriptions subscriptions;
   private final LongSupplier clock;
@@ -37,10 +37,15 @@ final class Stragglers {
     return Optional.ofNullable(places.get(connection)).map(Place::position);
   }
 
-  /** Whether the connection has got no change for so long, and still has no room for one. */
+  /** Whether the connection has neither got a change nor read anything for so long, and still has no room for a change. */
   boolean isStuck(RequestBatches connection, Duration limit) {
-    Place place = places.get(connection);
+    Place place = places.computeIfPresent(connection,
+        (_, last) -> connection.takenBytes() > last.takenBytes() ? placeOf(connection, last.position()) : last);
     return place != null && clock.getAsLong() - place.sinceNanos() > limit.toNanos() && !connection.hasRoomForEvents();
+  }
+
+  private Place placeOf(RequestBatches connection, Position position) {
+    return new Place(position, clock.getAsLong(), connection.takenBytes());
   }
 
   /** The earliest position of a connection that has room. Its pages also serve those that it reaches. */
@@ -72,7 +77,7 @@ final class Stragglers {
     });
     for (RequestBatches reader : readers) {
       if (!full.contains(reader)) {
-        places.compute(reader, (_, _) -> end.equals(feed) ? null : new Place(end, clock.getAsLong()));
+        places.compute(reader, (_, _) -> end.equals(feed) ? null : placeOf(reader, end));
       }
     }
     return readers;
@@ -92,7 +97,7 @@ final class Stragglers {
   private boolean maybeTake(RequestBatches connection, Position at) {
     boolean hasRoom = connection.maybeMakeRoomForEvent();
     if (!hasRoom) {
-      places.put(connection, new Place(at, clock.getAsLong()));
+      places.put(connection, placeOf(connection, at));
     }
     return hasRoom;
   }

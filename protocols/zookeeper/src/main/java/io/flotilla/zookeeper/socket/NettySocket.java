@@ -57,6 +57,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private final ClientAddress address;
   private final SaslUsers users;
   private final SaslExchange sasl;
+  private final SlicedWrites writes;
   private final AtomicLong unsentBytes = new AtomicLong();
   private volatile boolean isPaused;
   /** Empty until the gateway knows this connection. */
@@ -76,6 +77,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     this.sockets = sockets;
     this.gateway = gateway;
     this.words = words;
+    writes = new SlicedWrites(channel);
     users = settings.saslUsers();
     sasl = new SaslExchange(users, settings.kerberos());
     account = sockets.room().newAccount(gateway.userOf(List.of()));
@@ -241,7 +243,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     sockets.onWriting(frames.size(), bytes);
     ByteBuf buffer = channel.alloc().directBuffer(bytes, bytes);
     frames.forEach(frame -> buffer.writeInt(frame.length).writeBytes(frame));
-    ChannelFuture written = channel.writeAndFlush(buffer).addListener(_ -> onWritten(bytes));
+    ChannelFuture written = writes.writeAndFlush(buffer).addListener(_ -> onWritten(bytes));
     if (!written.isDone()) {
       sockets.onBlocked(this);
       updateAwaitsClient();
@@ -262,6 +264,11 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   @Override
   public long unsentBytes() {
     return unsentBytes.get();
+  }
+
+  @Override
+  public long takenBytes() {
+    return writes.takenBytes();
   }
 
   @Override

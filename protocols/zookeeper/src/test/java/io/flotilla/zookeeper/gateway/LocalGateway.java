@@ -125,6 +125,7 @@ final class LocalGateway implements TreeCalls, RequestListener {
     /** Unless it is set, the client reads only in {@link #read}. */
     boolean readsAtOnce = true;
     private long unreadBytes;
+    private long takenBytes;
 
     private Client() {
       connections.add(connection);
@@ -144,7 +145,12 @@ final class LocalGateway implements TreeCalls, RequestListener {
     }
 
     void read() {
-      unreadBytes = 0;
+      read(unreadBytes);
+    }
+
+    void read(long bytes) {
+      unreadBytes -= bytes;
+      takenBytes += bytes;
       connection.onDrained();
       runTasks();
     }
@@ -196,6 +202,11 @@ final class LocalGateway implements TreeCalls, RequestListener {
     @Override
     public long unsentBytes() {
       return unreadBytes;
+    }
+
+    @Override
+    public long takenBytes() {
+      return takenBytes;
     }
 
     @Override

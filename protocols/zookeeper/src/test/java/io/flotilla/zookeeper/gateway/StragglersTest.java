@@ -81,6 +81,31 @@ class StragglersTest {
   }
 
   @Test
+  void aClientStaysWhileItReadsTheAnswersBeforeItsNextEvent() {
+    Client slow = watcher();
+    slow.readsAtOnce = false;
+    slow.send(List.of(new byte[4 * ClientSocket.BUSY_BYTES]), 0, 0);
+    create(writer, 1);
+    gateway.publish();
+
+    readForTwoTimeouts(slow, 100_000);
+    assertThat(slow.closeReason).isEmpty();
+
+    readForTwoTimeouts(slow, 0);
+    assertThat(slow.closeReason).contains(CloseReason.SLOW_READER);
+  }
+
+  private void readForTwoTimeouts(Client client, int bytesPerRound) {
+    for (int round = 0; round < 12; round++) {
+      gateway.nanos += TIMEOUT.toNanos() / 6;
+      client.call(Opcode.PING, new byte[0]);
+      gateway.context.renewals.onTick();
+      client.read(bytesPerRound);
+      client.connection.onTick();
+    }
+  }
+
+  @Test
   void aClientIsClosedIfTheTreeHasForgottenItsNextEvent() {
     Client late = watcher();
     late.readsAtOnce = false;

@@ -43,6 +43,7 @@ final class SimulatedSocket implements ClientSocket {
   private int unansweredFrames;
   private long unansweredBytes;
   private long unsentBytes;
+  private long takenBytes;
   private Optional<ConnectResponse> handshake = Optional.empty();
   private boolean isOpenAtGateway = true;
   private boolean isOpenAtClient = true;
@@ -127,6 +128,7 @@ final class SimulatedSocket implements ClientSocket {
   private void arrive(byte[] frame) {
     boolean wasBusy = unsentBytes > BUSY_BYTES;
     unsentBytes -= frame.length;
+    takenBytes += frame.length;
     if (wasBusy && unsentBytes <= BUSY_BYTES && isServed()) {
       gateway.drained(this);
     }
@@ -154,6 +156,11 @@ final class SimulatedSocket implements ClientSocket {
   @Override
   public long unsentBytes() {
     return unsentBytes;
+  }
+
+  @Override
+  public long takenBytes() {
+    return takenBytes;
   }
 
   @Override
