@@ -1,6 +1,5 @@
 package io.flotilla.cli.transfer;
 
-import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -12,6 +12,7 @@ import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.zookeeper.ZooKeeperCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -194,7 +195,7 @@ class ImportedZnodesTest {
     public InetSocketAddress next(long spinDelayMillis) {
       lock.lock();
       try {
-        return new InetSocketAddress("127.0.0.1", node.port());
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port());
       } finally {
         lock.unlock();
       }
