@@ -102,7 +102,7 @@ public final class MapReduceCoordinator extends AbstractMatchingBehavior<MapRedu
     context.setLoggerName(MapReduceCoordinator.class);
     this.address = address.narrow();
     this.repliesAdapter = context.messageAdapter(Replies.class, MetaReplied::new);
-    this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("flotilla-job-dispatcher"));
     this.startedMillis = setup.clock().millis();
     timers.startTimerWithFixedDelay(Tick.INSTANCE, Duration.ZERO, setup.settings().heartbeatInterval());
   }

@@ -21,15 +21,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs the workers and coordinators of three nodes in one actor system, with a fake log. */
 class MapReduceActorsTest {
-  private final ActorTestKit testKit = ActorTestKit.create(ConfigFactory.parseString("pekko.loglevel = WARNING"));
+  private final ActorTestKit testKit = ActorTestKit.create(ConfigFactory.parseString("""
+      pekko.loglevel = WARNING
+      pekko.actor.default-blocking-io-dispatcher.thread-pool-executor.fixed-pool-size = 1
+      """));
   private final FakeMeta meta = new FakeMeta();
   private final JobNodes jobs = new JobNodes(testKit, name -> testKit.spawn(meta.replica(name)));
   private final Map<String, JobNodes.Node> nodes = jobs.nodes;
@@ -131,6 +136,16 @@ class MapReduceActorsTest {
 
     await(() -> assertThat(jobs.planner.done).containsExactlyInAnyOrder("hang", "interrupted", "hang", "interrupted"));
     awaitState("n2", "job-1", State.CANCELLED);
+  }
+
+  @Test
+  void aPlanningThatHangsLeavesTheThreadsForSnapshotsFree() {
+    var _ = nodes.get("n1").client().submit(new JobSpec("test", List.of("/hangs"), "/out", 1, new TreeMap<>(), Optional.empty()), "r1");
+    await(() -> assertThat(jobs.planner.done).containsExactly("hang"));
+
+    CompletableFuture<Void> other = CompletableFuture.runAsync(() -> { }, testKit.system().dispatchers().lookup(DispatcherSelector.blocking()));
+
+    await(() -> assertThat(other).isCompleted());
   }
 
   @Test
