@@ -35,8 +35,6 @@ final class RemoteStore {
     void run(Entry entry, Optional<byte[]> stored) throws IOException;
   }
 
-  private static final BiConsumer<ObjectNode, Entry> GET = (get, _) -> get.put("op", "get");
-
   private final Retries nodes;
   private final String session = UUID.randomUUID().toString();
   private long sequence;
@@ -59,7 +57,7 @@ final class RemoteStore {
 
   /** Batches and mutations share this limit. A probe is a batch that reads the key, followed by spaces. */
   SizeLimit bodyLimit(Key key) {
-    Request read = batchOf(List.of(new Entry("", key, new byte[0])), GET);
+    Request read = getsOf(List.of(new Entry("", key, new byte[0])));
     return new SizeLimit("flotilla.http.max-batch-size", bytes -> {
       byte[] padded = Arrays.copyOf(read.body(), bytes);
       Arrays.fill(padded, read.body().length, bytes, (byte) ' ');
@@ -74,7 +72,7 @@ final class RemoteStore {
       action.run(entries.getFirst(), answer.status() == HTTP_NOT_FOUND ? Optional.empty() : Optional.of(bodyOf(answer)));
       return;
     }
-    Answer answer = nodes.send(batchOf(entries, GET));
+    Answer answer = nodes.send(getsOf(entries));
     if (isTooMuch(answer)) {
       for (List<Entry> half : halvesOf(entries)) {
         readAll(half, action);
@@ -129,6 +127,10 @@ final class RemoteStore {
     if (onlyIfAbsent) {
       put.put("version", 0);
     }
+  }
+
+  private static Request getsOf(List<Entry> entries) {
+    return batchOf(entries, (get, _) -> get.put("op", "get"));
   }
 
   private static Request batchOf(List<Entry> entries, BiConsumer<ObjectNode, Entry> describe) {
