@@ -22,10 +22,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Executes one batch, or one write of a key: completely or not at all, even if it throws. It can also try a batch without applying it. */
 final class BatchRun {
+  /** A few thousand larger replies, which short commands can ask for at once, would fill the heap of each replica. */
+  private static final int SMALL_REPLY_BYTES = 4096;
+  private static final KvReply NO_ROOM_FOR_REPLY = new KvReply.Conflict("the group keeps too many replies for retries "
+      + "(flotilla.kv.max-session-size); send fewer batches at once that both write and read large values, or read them separately");
+
   /** What a part of a transaction would do. */
   record Trial(Optional<KvReply.CheckFailed> failedCheck, Branch then, Optional<Branch> otherwise, long maxBytes) {
     Findings findings(Findings.Positions positions) {
@@ -39,19 +45,22 @@ final class BatchRun {
   private final long maxValueBytes;
   private final long maxWorkBytes;
   private final Optional<SessionStamp> stamp;
+  private final BooleanSupplier hasRoomForLargeReply;
   /** The leases of puts with a TTL. They are created only once the batch has succeeded. */
   private final Map<LeaseId, Duration> newLeases = new TreeMap<>();
   /** Of both branches of a trial, because their replies must fit into one message. */
   private long readBytes;
 
   /** Only a batch without writes has no stamp. */
-  BatchRun(Records records, Leases leases, Locks locks, long maxValueBytes, long maxWorkBytes, Optional<SessionStamp> stamp) {
+  BatchRun(Records records, Leases leases, Locks locks, long maxValueBytes, long maxWorkBytes, Optional<SessionStamp> stamp,
+      BooleanSupplier hasRoomForLargeReply) {
     this.records = records;
     this.leases = leases;
     this.locks = locks;
     this.maxValueBytes = maxValueBytes;
     this.maxWorkBytes = maxWorkBytes;
     this.stamp = stamp;
+    this.hasRoomForLargeReply = hasRoomForLargeReply;
   }
 
   KvReply execute(KvRequest.KeyWrite write) {
@@ -181,6 +190,9 @@ final class BatchRun {
     long bytes = Math.max(readBytes + applied.readBytes(), records.unpublishedBytes());
     if (bytes > maxValueBytes) {
       return new KvReply.TooLarge(bytes, maxValueBytes);
+    }
+    if (applied.readBytes() > SMALL_REPLY_BYTES && !hasRoomForLargeReply.getAsBoolean()) {
+      return NO_ROOM_FOR_REPLY;
     }
     readBytes += applied.readBytes();
     return applied;

@@ -122,8 +122,8 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private void clear() {
-    store = new Store(stores.get(), initial, () -> level);
     sessions = new Sessions();
+    store = new Store(stores.get(), initial, sessions, () -> level);
     votes = new Votes(store, sessions, initial.number());
     moves = new Moves(store, sessions, votes);
     writeFreeze = new WriteFreeze(store, views);

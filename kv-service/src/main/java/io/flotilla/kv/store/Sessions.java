@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * <p>A session is removed after its timeout, or earlier if the sessions need too much memory. But it stays for at least a minute after its last
  * write, even if the sessions then exceed their limit. Otherwise a retry could be applied twice. The size of the sessions counts towards the
- * limit of the state, which refuses writes before they enter the log.
+ * limit of the state, which refuses writes before they enter the log. A large reply also needs {@link #makeRoom room} when it is applied.
  */
 final class Sessions {
   private static final long SHORTEST_TIMEOUT_MILLIS = 60_000;
@@ -43,12 +43,11 @@ final class Sessions {
     long sequence = command.stamp().sequence();
     Session session = byLastUse.get(command.stamp().sessionId());
     if (session == null) {
-      forget(timeMillis - SHORTEST_TIMEOUT_MILLIS, command.bounds().maxSessionBytes());
+      evictIdle(command, timeMillis);
       session = add(new Session(command.stamp().sessionId()));
     }
-    sizeBytes -= session.sizeBytes();
     use(session, timeMillis);
-    session.forgetBefore(command.firstOutstanding());
+    dropConfirmed(session, command);
     byte[] answer = session.replies().get(sequence);
     if (answer == null && sequence < session.firstOutstanding()) {
       answer = KvResult.CODEC.encode(new SequenceSuperseded(session.latestSequence()));
@@ -56,13 +55,35 @@ final class Sessions {
       KvResult result = apply.get();
       answer = KvResult.CODEC.encode(result);
       if (result instanceof KvAnswer) {
-        session.keep(sequence, KeptReply.of(checksum, answer));
+        keep(session, sequence, KeptReply.of(checksum, answer));
       }
     } else {
       answer = repeat(answer, checksum);
     }
-    sizeBytes += session.sizeBytes();
     return answer;
+  }
+
+  /** Drops what no retry needs, and returns whether the sessions are within their limit then. */
+  boolean makeRoom(WriteCommand command, long timeMillis) {
+    Optional.ofNullable(byLastUse.get(command.stamp().sessionId())).ifPresent(own -> dropConfirmed(own, command));
+    evictIdle(command, timeMillis);
+    return sizeBytes <= command.bounds().maxSessionBytes();
+  }
+
+  private void evictIdle(WriteCommand command, long timeMillis) {
+    forget(timeMillis - SHORTEST_TIMEOUT_MILLIS, command.bounds().maxSessionBytes());
+  }
+
+  private void dropConfirmed(Session session, WriteCommand command) {
+    sizeBytes -= session.sizeBytes();
+    session.forgetBefore(command.firstOutstanding());
+    sizeBytes += session.sizeBytes();
+  }
+
+  private void keep(Session session, long sequence, byte[] reply) {
+    sizeBytes -= session.sizeBytes();
+    session.keep(sequence, reply);
+    sizeBytes += session.sizeBytes();
   }
 
   /** Another write must not get the stored reply. Otherwise its client would take it for applied. */

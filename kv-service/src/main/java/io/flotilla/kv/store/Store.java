@@ -32,6 +32,8 @@ final class Store {
   private static final int MAX_EXPIRED = 5_000;
   /** See {@link #maxWorkBytes}. */
   private static final long MAX_WORK_BYTES = 16 << 20;
+  /** See {@link #limitsCopies}. */
+  private static final int LEVEL_OF_LIMITED_COPIES = 8;
 
   final Ranges ranges;
   final History history = new History();
@@ -41,12 +43,14 @@ final class Store {
   final CacheHolds cacheHolds;
   final KeyLocks keyLocks;
   private final Locks locks;
+  private final Sessions sessions;
   private final IntSupplier level;
   /** Only a statistic, and not a part of the replicated state. */
   private long expiredLeases;
   private Optional<BackupState.Restore> restore = Optional.empty();
 
-  Store(TreeStore empty, Ownership initial, IntSupplier level) {
+  Store(TreeStore empty, Ownership initial, Sessions sessions, IntSupplier level) {
+    this.sessions = sessions;
     this.level = level;
     ranges = new Ranges(initial);
     revisions = new Revisions(ranges, history);
@@ -59,7 +63,7 @@ final class Store {
 
   /** Applies a write whose first key this group serves. */
   KvResult apply(WriteCommand command, Optional<Claim> claim) {
-    KvResult result = ifFree(command.write(), claim, () -> execute(command.write(), command.stamp(), command.bounds().maxValueBytes()));
+    KvResult result = ifFree(command.write(), claim, () -> execute(command));
     commit(command.bounds());
     return result;
   }
@@ -135,10 +139,12 @@ final class Store {
     return !(write instanceof KvRequest.Batch batch) || batch.checkedRanges().stream().allMatch(range -> ranges.served(range).contains(range));
   }
 
-  private KvAnswer execute(KvRequest.Write write, SessionStamp stamp, long maxValueBytes) {
-    return switch (write) {
-      case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
-      case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
+  private KvAnswer execute(WriteCommand command) {
+    SessionStamp stamp = command.stamp();
+    long maxValueBytes = command.bounds().maxValueBytes();
+    return switch (command.write()) {
+      case KvRequest.KeyWrite single -> newRun(command).execute(single);
+      case KvRequest.Batch batch -> newRun(command).execute(batch);
       case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion, Long.MAX_VALUE).execute();
       case KvRequest.DeleteRangeUpTo(var page, var revision) -> new RangeDeletion(this, page, revision).execute();
       case KvRequest.MutateRow row -> new RowRun(records, row, maxValueBytes, maxWorkBytes(), level.getAsInt()).execute();
@@ -159,7 +165,7 @@ final class Store {
       case KvRequest.ReadRows rows ->
           ScanPage.refusalOf(rows.scan()).map(KvAnswer.class::cast).orElseGet(() -> new RowReader(this, rows).read());
       case KvRequest.ListKeys list -> ScanPage.refusalOf(list.scan()).orElseGet(() -> new KeyListing(this, list).read());
-      case KvRequest.ReadingBatch(var batch, var maxBytes) -> newRun(maxBytes, Optional.empty()).execute(batch);
+      case KvRequest.ReadingBatch(var batch, var maxBytes) -> newReadingRun(maxBytes).execute(batch);
       case KvRequest.GetPlace(var lock, var id) -> withLease(id, lease -> locks.placeOf(lease, lock));
       case KvRequest.GetLock(var lock) -> locks.stateOf(lock);
       case KvRequest.ScanLocks(var scan) -> ScanPage.refusalOf(scan).orElseGet(() -> locks.scan(scan, ranges));
@@ -179,8 +185,22 @@ final class Store {
     return level.getAsInt() > Level.FIRST ? MAX_WORK_BYTES : Long.MAX_VALUE;
   }
 
-  BatchRun newRun(long maxValueBytes, Optional<SessionStamp> stamp) {
-    return new BatchRun(records, leases, locks, maxValueBytes, maxWorkBytes(), stamp);
+  /**
+   * Whether the copies of stored values in replies and votes have limits. The leader cannot apply them, because it admits a command by
+   * its length. Without them, a burst of short commands could fill the heap of each replica, and again in each replay of the log.
+   */
+  boolean limitsCopies() {
+    return level.getAsInt() >= LEVEL_OF_LIMITED_COPIES;
+  }
+
+  BatchRun newRun(WriteCommand command) {
+    return new BatchRun(records, leases, locks, command.bounds().maxValueBytes(), maxWorkBytes(), Optional.of(command.stamp()),
+        () -> !limitsCopies() || sessions.makeRoom(command, revisions.timeMillis()));
+  }
+
+  /** No session keeps its reply. */
+  BatchRun newReadingRun(long maxValueBytes) {
+    return new BatchRun(records, leases, locks, maxValueBytes, maxWorkBytes(), Optional.empty(), () -> true);
   }
 
   private KvReply withLease(LeaseId id, Function<StoredLease, KvReply> use) {

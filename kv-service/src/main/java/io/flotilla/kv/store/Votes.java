@@ -41,6 +41,7 @@ final class Votes {
   private static final long PREPARED_MILLIS = 500;
   private static final long COMMITTED_MILLIS = 2_000;
   private static final int MAX_OPEN = 100_000;
+  private static final long MAX_OPEN_BYTES = 32 << 20;
   private static final int LISTED_KEYS = 10;
   private static final long PART_BYTES = 160;
   private static final Vote CLOSED = new Vote.No(new KvResult.Busy());
@@ -125,7 +126,7 @@ final class Votes {
   }
 
   private Vote onPrepare(VoteCommand.Prepare request, OptionalInt checksum) {
-    BatchRun run = store.newRun(request.write().bounds().maxValueBytes(), Optional.of(request.write().stamp()));
+    BatchRun run = store.newRun(request.write());
     Set<LeaseId> leases = run.leasesOf(request.batch());
     Footprint footprint = Footprint.of(request.batch(), leases);
     Optional<KvResult> refusal = sessions.replyTo(request.write().stamp(), checksum).or(() -> refusalOf(request.batch(), leases))
@@ -141,7 +142,7 @@ final class Votes {
   }
 
   private Optional<KvResult> refusalOf(KvRequest.Batch batch, Set<LeaseId> leases) {
-    if (prepared.size() + committed.size() >= MAX_OPEN) {
+    if (prepared.size() + committed.size() >= MAX_OPEN || (store.limitsCopies() && openBytes >= MAX_OPEN_BYTES)) {
       return Optional.of(new KvReply.Unavailable(KvReply.Reason.OVERLOADED));
     }
     // A lease past its deadline gets no new lock. Otherwise overlapping transactions could keep it alive forever.
@@ -213,7 +214,7 @@ final class Votes {
     Footprint footprint = Footprint.of(batch);
     boolean hasChanged = query.unchangedAfter().filter(revision -> store.history.mayHaveChanged(footprint.read(), revision)).isPresent();
     return replyWith(hasChanged || store.keyLocks.isLocked(footprint) ? new Vote.No(new KvResult.Busy())
-        : new Vote.Yes(store.newRun(query.read().maxValueBytes(), Optional.empty()).tryOut(batch).findings(query.positions())));
+        : new Vote.Yes(store.newReadingRun(query.read().maxValueBytes()).tryOut(batch).findings(query.positions())));
   }
 
   /** Whether a copy of this write may be committed, although the session has no reply yet. */
