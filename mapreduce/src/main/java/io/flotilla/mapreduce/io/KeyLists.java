@@ -2,7 +2,10 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import io.flotilla.kv.Check;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -40,8 +43,24 @@ record KeyLists(String prefix, String jobId, RecordStore store) {
     void accept(RecordStore.Item list) throws IOException;
   }
 
+  /** Does nothing once the job has given up its marker. Otherwise a deposed coordinator could add a key to a finished output. */
   void open() throws IOException {
-    store.putIfAbsent(root(), owner());
+    boolean _ = store.writeIf(new KvRequest.Put(Key.of(root()), owner(), KvRequest.Condition.ALWAYS), whileNotOpen());
+  }
+
+  /** Deletes the job's marker, unless its tasks may be using it. */
+  void deleteMarkerUnlessOpen() throws IOException {
+    boolean _ = store.writeIf(new KvRequest.Delete(Key.of(prefix + OutputKeys.MARKER), KvRequest.Condition.ALWAYS), whileNotOpen());
+  }
+
+  private Check[] whileNotOpen() {
+    return new Check[] {new Check.ValueIs(Key.of(prefix + OutputKeys.MARKER), owner()),
+        new Check.KeyIs(Key.of(root()), new KvRequest.Condition.Absent())};
+  }
+
+  /** A deposed coordinator can open the lists again until the marker is gone. */
+  void deleteIfReopened() throws IOException {
+    boolean _ = store.deleteIf(root(), found -> Arrays.equals(found.value(), owner()));
   }
 
   /** False for a job that began below {@link #LEVEL}. Throws if the job has ended. */

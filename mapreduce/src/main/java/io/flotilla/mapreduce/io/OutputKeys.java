@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.io;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Keys of the store with a prefix. While the job runs, the key {@code PREFIX_temporary} holds the job's id.
@@ -33,17 +34,25 @@ public record OutputKeys(String prefix, RecordStore store, boolean listsKeys) im
   private void acquire(String jobId) throws JobRefusedException, IOException {
     requireAvailable();
     store.putIfAbsent(marker(), jobId.getBytes(StandardCharsets.UTF_8));
+    // A deposed coordinator may have been paused since its check, while the next one has finished the job.
+    if (listsKeys && hasKeysBesidesMarker()) {
+      new KeyLists(prefix, jobId, store).deleteMarkerUnlessOpen();
+    }
     if (!isOurs(jobId)) {
       throw new JobRefusedException(JobRefusedException.Reason.CONFLICT,
-          "another job writes to keys that begin with \"%s\"".formatted(prefix));
+          "another job or client writes to keys that begin with \"%s\"".formatted(prefix));
     }
+  }
+
+  private boolean hasKeysBesidesMarker() throws IOException {
+    return !store.isEmpty(prefix, marker()) || !store.isEmpty(marker() + '\0', RecordStore.afterPrefix(prefix));
   }
 
   @Override
   public void commit(String jobId) throws IOException {
     if (isOurs(jobId)) {
       new KeyLists(prefix, jobId, store).close();
-      store.delete(marker());
+      release(jobId);
     }
   }
 
@@ -53,7 +62,13 @@ public record OutputKeys(String prefix, RecordStore store, boolean listsKeys) im
       return;
     }
     new KeyLists(prefix, jobId, store).closeAndDeleteKeys();
-    store.delete(marker());   // last, so that an interrupted abort can be repeated
+    release(jobId);   // last, so that an interrupted abort can be repeated
+  }
+
+  /** After a pause of this coordinator, the marker may be that of a later job. */
+  private void release(String jobId) throws IOException {
+    boolean _ = store.deleteIf(marker(), found -> Arrays.equals(found.value(), jobId.getBytes(StandardCharsets.UTF_8)));
+    new KeyLists(prefix, jobId, store).deleteIfReopened();
   }
 
   private String marker() {

@@ -41,6 +41,9 @@ record OutputObjects(ObjectPlace folder, JobObjects objects) implements JobOutpu
   public void prepare(String jobId) throws JobRefusedException, ObjectException {
     if (!isTaken()) {
       objects.mark(folder.resolve(TEMPORARY), jobId, Optional.empty());
+      if (has(SUCCESS, jobId)) { // This coordinator was paused and deposed, and the next one has finished the job.
+        deleteOwn(folder.resolve(TEMPORARY), jobId);
+      }
     }
     if (!has(TEMPORARY, jobId)) {
       throw conflict();

@@ -104,10 +104,14 @@ public final class RecordStore {
 
   /** Writes the value only if {@code guard} has the value {@code expected}. Returns whether it has. */
   boolean putWhile(String guard, byte[] expected, String key, byte[] value) throws IOException {
-    KvReply reply = await(KvRequest.Batch.when(new Check.ValueIs(Key.of(guard), expected))
-        .then(new KvRequest.Put(Key.of(key), value, KvRequest.Condition.ALWAYS)));
+    return writeIf(new KvRequest.Put(Key.of(key), value, KvRequest.Condition.ALWAYS), new Check.ValueIs(Key.of(guard), expected));
+  }
+
+  /** Writes only if all checks hold. Returns whether it has. */
+  boolean writeIf(KvRequest.KeyWrite write, Check... checks) throws IOException {
+    KvReply reply = await(KvRequest.Batch.when(checks).then(write));
     if (!(reply instanceof KvReply.BatchApplied) && !(reply instanceof KvReply.CheckFailed)) {
-      throw refused("writing " + key, reply);
+      throw refused("writing " + write.key(), reply);
     }
     return reply instanceof KvReply.BatchApplied;
   }

@@ -29,6 +29,15 @@ public final class MemoryObjects implements JobObjects {
   private final SortedMap<String, Entry> entries = new TreeMap<>();
   private long versions;
   private int changesLeft = Integer.MAX_VALUE;
+  private Runnable beforeMark = () -> { };
+
+  /** The work is done before the next mark, as if its caller had been paused. */
+  void pauseBeforeMark(Runnable work) {
+    beforeMark = () -> {
+      beforeMark = () -> { };
+      work.run();
+    };
+  }
 
   public synchronized void put(String url, byte[] bytes) {
     entries.put(url, new Entry(++versions, bytes, ""));
@@ -90,6 +99,7 @@ public final class MemoryObjects implements JobObjects {
 
   @Override
   public void mark(ObjectPlace place, String jobId, Optional<ObjectVersion> guard) throws ObjectException {
+    beforeMark.run();
     putIfAbsent(place, new byte[0], jobId, guard);
   }
 

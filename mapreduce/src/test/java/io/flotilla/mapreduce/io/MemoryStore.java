@@ -28,6 +28,14 @@ public final class MemoryStore implements KvClient, KeySizes {
 
   private final NavigableMap<Key, byte[]> records = new TreeMap<>();
   private final Set<Key> overwritten = new HashSet<>();
+  private int requestsUntilPause = -1;
+  private Runnable duringPause = () -> { };
+
+  /** The work is done before the request with this number from now on, as if its sender had been paused. The next request has the number 0. */
+  synchronized void pauseBefore(int request, Runnable work) {
+    requestsUntilPause = request;
+    duringPause = work;
+  }
 
   public synchronized SortedMap<String, String> contents() {
     SortedMap<String, String> contents = new TreeMap<>();
@@ -51,6 +59,9 @@ public final class MemoryStore implements KvClient, KeySizes {
 
   @Override
   public synchronized CompletionStage<KvReply> execute(KvRequest request) {
+    if (requestsUntilPause-- == 0) {
+      duringPause.run();
+    }
     return CompletableFuture.completedFuture(apply(request));
   }
 
@@ -61,11 +72,18 @@ public final class MemoryStore implements KvClient, KeySizes {
           : new KvReply.NotFound();
       case KvRequest.Put put -> put(put);
       case KvRequest.Delete delete -> new KvReply.Deleted(records.remove(delete.key()) != null, 1);
-      case KvRequest.Batch batch when batch.checks().getFirst() instanceof Check.ValueIs(var key, var value) ->
-          Arrays.equals(records.get(key), value) ? new KvReply.BatchApplied(true, batch.operations().stream().map(this::apply).toList())
-              : new KvReply.CheckFailed(0, 0, 0);
+      case KvRequest.Batch batch -> batch.checks().stream().allMatch(this::holds)
+          ? new KvReply.BatchApplied(true, batch.operations().stream().map(this::apply).toList()) : new KvReply.CheckFailed(0, 0, 0);
       case KvRequest.Scan scan -> scan(scan);
       default -> throw new UnsupportedOperationException(request.toString());
+    };
+  }
+
+  private boolean holds(Check check) {
+    return switch (check) {
+      case Check.ValueIs(var key, var value) -> Arrays.equals(records.get(key), value);
+      case Check.KeyIs(var key, KvRequest.Condition.Absent _) -> !records.containsKey(key);
+      default -> throw new UnsupportedOperationException(check.toString());
     };
   }
 

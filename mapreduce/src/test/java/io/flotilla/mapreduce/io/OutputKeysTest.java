@@ -1,7 +1,9 @@
 package io.flotilla.mapreduce.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.mapreduce.api.Bytes;
 import io.flotilla.mapreduce.api.OutputFormat;
@@ -10,6 +12,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputKeysTest {
   private static final String JOB = "job-1";
@@ -59,6 +63,48 @@ class OutputKeysTest {
     assertThat(memory.contents()).hasSize(KEYS);
   }
 
+  @ParameterizedTest(name = "paused before request {0}")
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+  void aDeposedCoordinatorLeavesNothingInAFinishedOutput(int request) {
+    memory.pauseBefore(request, () -> assertThatNoException().isThrownBy(() -> {
+      output.prepare(JOB);
+      writeKeys().commit();
+      output.commit(JOB);
+    }));
+
+    prepareAsDeposed();
+
+    assertThat(memory.contents()).hasSize(KEYS);
+  }
+
+  @ParameterizedTest(name = "paused before request {0}")
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+  void aDeposedCoordinatorDoesNotDisturbARunningJob(int request) throws IOException {
+    memory.pauseBefore(request, () -> assertThatNoException().isThrownBy(() -> {
+      output.prepare(JOB);
+      writeKeys();
+    }));
+
+    prepareAsDeposed();
+
+    writeKeys().commit();
+    output.commit(JOB);
+    assertThat(memory.contents()).hasSize(KEYS);
+  }
+
+  @Test
+  void listsThatAreOpenedLateDoNotOutliveTheMarker() throws IOException, JobRefusedException {
+    for (int request = 0; request < 12; request++) {
+      output.prepare(JOB);
+      memory.pauseBefore(request, () -> assertThatNoException().isThrownBy(new KeyLists("out/", JOB, store)::open));
+
+      output.commit(JOB);
+
+      assertThat(memory.contents()).isEmpty();
+      memory.pauseBefore(-1, () -> { });
+    }
+  }
+
   @Test
   void anAttemptThatBeginsAfterTheAbortWritesNothing() throws IOException, JobRefusedException {
     output.prepare(JOB);
@@ -100,6 +146,12 @@ class OutputKeysTest {
     assertThatThrownBy(() -> attempt.write(latin1, "")).hasMessageContaining("--encoding");
     attempt.write("_temporary", "");
     assertThatThrownBy(attempt::commit).hasMessageContaining("out/_temporary");
+  }
+
+  /** Nothing uses the result of a deposed coordinator. */
+  private void prepareAsDeposed() {
+    assertThat(catchThrowable(() -> output.prepare(JOB))).satisfiesAnyOf(
+        failure -> assertThat(failure).isNull(), failure -> assertThat(failure).isInstanceOf(JobRefusedException.class));
   }
 
   private RecordOutput<Object, String> writeKeys() throws IOException {

@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.mapreduce.api.OutputFormat;
@@ -8,6 +9,7 @@ import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.objects.NodeObjects;
+import io.flotilla.mapreduce.objects.ObjectException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -28,6 +30,18 @@ class OutputObjectsTest {
   void prepareAndWriteOnePart() throws IOException, JobRefusedException {
     output.prepare(JOB);
     attempt(0, "first").commit();
+  }
+
+  @Test
+  void aDeposedCoordinatorLeavesNoGuardInAFinishedOutput() throws ObjectException {
+    output.abort(JOB);
+    objects.pauseBeforeMark(() -> assertThatNoException().isThrownBy(() -> {
+      output.prepare(JOB);
+      output.commit(JOB);
+    }));
+
+    assertThatThrownBy(() -> output.prepare(JOB)).isInstanceOf(JobRefusedException.class);
+    assertThat(contents()).containsOnlyKeys("_SUCCESS");
   }
 
   @ParameterizedTest
