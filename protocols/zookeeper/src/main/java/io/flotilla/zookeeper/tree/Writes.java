@@ -35,6 +35,7 @@ final class Writes {
   private final Optional<WriteWithinQuotas> withinQuotas;
   private final Permissions permissions;
   private final Jute.Writer out = new Jute.Writer();
+  private List<DigestForm> missingAliases = List.of();
 
   private Writes(Tree tree, int level, TreeCommand.Write command, Optional<WriteWithinQuotas> withinQuotas) {
     this.tree = tree;
@@ -65,23 +66,24 @@ final class Writes {
     return reply;
   }
 
-  /** Checks again at the end, because one request may set the ACL that the next one must pass. */
   private TreeReply answerUnlessAliasesAreMissing(OptionalInt maxReadBytes) {
     int start = tree.savepoint();
-    List<DigestForm> missing = missingAliases();
-    if (missing.isEmpty()) {
+    noteMissingAliases();
+    if (missingAliases.isEmpty()) {
       List<Answer> answers = answerAll(maxReadBytes);
-      missing = missingAliases();
-      if (missing.isEmpty()) {
+      if (missingAliases.isEmpty()) {
         return new TreeReply.Answers(answers);
       }
       tree.rollBack(start);
     }
-    return new TreeReply.NeedsAliases(missing);
+    return new TreeReply.NeedsAliases(missingAliases);
   }
 
-  private List<DigestForm> missingAliases() {
-    return tree.znodes.digestForms().missingIn(command.run().caller(), level);
+  /** Also called after each new ACL. The next request may have to pass it, even if it is gone by the end of the batch. */
+  private void noteMissingAliases() {
+    if (missingAliases.isEmpty()) {
+      missingAliases = tree.znodes.digestForms().missingIn(command.run().caller(), level);
+    }
   }
 
   private List<Answer> answerAll(OptionalInt maxReadBytes) {
@@ -148,6 +150,7 @@ final class Writes {
     Znode znode = Znode.of(create.data(), acl, mode.kind(), stamp(), tree.timeMillis());
     requireRoom(path, znode.dataBytes(), 1);
     tree.create(path, znode, parent);
+    noteMissingAliases();
     out.write(create.wantsStat() ? new Create2Response(path, znode.stat()) : new CreateResponse(path));
   }
 
@@ -191,6 +194,7 @@ final class Writes {
     requireVersion(setAcl.version(), znode.aclVersion());
     Znode next = znode.withAcl(acl, znode.aclVersion() + 1);
     tree.put(setAcl.path(), next);
+    noteMissingAliases();
     out.write(new SetACLResponse(next.stat()));
   }
 

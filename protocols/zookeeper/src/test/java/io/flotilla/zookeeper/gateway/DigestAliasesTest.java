@@ -40,6 +40,18 @@ class DigestAliasesTest {
   }
 
   @Test
+  void aPartOfAMultiMayPassTheAclOfAnEarlierPart() {
+    logIn("ann:secret");
+
+    client.connection.onFrames(List.of(Client.frameOf(Opcode.MULTI, Bodies.multi(Stream.of("/a", "/a/b")
+        .map(path -> new Bodies.Part(Opcode.CREATE, new CreateRequest(path, null, aclOf("ann:secret"), 0))).toList()))));
+    gateway.runTasks();
+
+    client.call(Opcode.GET_DATA, new GetDataRequest("/a/b", false));
+    assertThat(client.lastError()).isEqualTo(ErrorCode.OK.number());
+  }
+
+  @Test
   void aCallerHasOnlyTheAliasesThatTheTreeHasAskedFor() {
     Credentials credentials = new Credentials(gateway.context.settings, client);
     Stream.of("ann:secret", "bob:secret").forEach(login -> credentials.onAuth(new Request.Auth("digest", login.getBytes(UTF_8))));
