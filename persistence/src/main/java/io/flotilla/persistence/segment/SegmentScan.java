@@ -76,8 +76,8 @@ public final class SegmentScan {
   }
 
   /**
-   * For a salvage that cannot trust the list. Scans each file with the salt of its first frame, or with the listed one if that frame
-   * is damaged. A spare does no harm, because its events are below the floor. The result is only for {@link #read}.
+   * For a salvage that cannot trust the list. Scans each file with the salt of its first frame, or with the listed one if no frame
+   * has that salt. A spare does no harm, because its events are below the floor. The result is only for {@link #read}.
    */
   public static SegmentScan ofAllFiles(SegmentFiles files, LowerTier lower) {
     SegmentScan scan = new SegmentScan(files, Optional.empty());
@@ -173,13 +173,13 @@ public final class SegmentScan {
       return listed.isEmpty() || isOtherUse(tagged, listed.get()) ? tagged : new Segment(listed.get(), tagged.fileBytes);
     }
 
-    /** Only a valid first frame proves that the list is out of date. Another tag alone may be damage. */
+    /** Only a valid frame with that salt proves that the list is out of date. Another tag alone may be damage. */
     private boolean isOtherUse(Segment tagged, SegmentList.Entry listed) throws IOException {
       if (tagged.salt == listed.salt()) {
         return false;
       }
       load(tagged, (int) Math.min(tagged.fileBytes, MAX_READ_BYTES));
-      return frameAt(0, tagged).isPresent();
+      return frameAt(0, tagged).isPresent() || nextFrameAfter(0, tagged) < content.limit();
     }
 
     private void readMark(long begunCount) throws IOException {

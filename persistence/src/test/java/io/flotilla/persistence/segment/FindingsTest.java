@@ -135,6 +135,14 @@ class FindingsTest {
   }
 
   @Test
+  void theSalvageFindsTheSaltOfAReusedFileWhoseFirstFrameIsDamaged() {
+    journal.lower.list = Optional.of(new SegmentList(1, List.of(new SegmentList.Entry(1, 0, Optional.empty()))));
+    flip(1, EVENT_BYTES / 2);
+
+    assertThat(journal.replay("b", SegmentScan.ofAllFiles(files, journal.lower).read("b", 1, Long.MAX_VALUE))).isEqualTo(numbers(1, EVENTS));
+  }
+
+  @Test
   void theSalvageReadsTheEventsAfterASnapshotThatCoversTheDamage() {
     files.files.remove(1L);
 
