@@ -39,6 +39,7 @@ final class Replay implements Closeable {
   private static final String ADVICE = "Check --log-dir, or use the folder of another server of the ensemble.";
 
   private final ZooKeeperFolder folder;
+  private final String top;
   private final boolean mayLackLastWrites;
   private final Consumer<String> notes;
   private final Path scratch;
@@ -49,12 +50,13 @@ final class Replay implements Closeable {
   /** {@code zxid} is that of the last transaction. */
   record Result(ReplayedTree tree, Set<Long> sessions, long zxid) {}
 
-  /** {@code notes} gets sentences for the user. */
-  Replay(ZooKeeperFolder folder, boolean mayLackLastWrites, Consumer<String> notes) throws IOException {
+  /** Only the subtree of {@code top} must be whole. {@code notes} gets sentences for the user. */
+  Replay(ZooKeeperFolder folder, String top, boolean mayLackLastWrites, Consumer<String> notes) throws IOException {
     if (System.getProperty("jute.maxbuffer") == null) {
       System.setProperty("jute.maxbuffer", Long.toString(MAX_BUFFER_BYTES));
     }
     this.folder = folder;
+    this.top = top;
     this.mayLackLastWrites = mayLackLastWrites;
     this.notes = notes;
     scratch = Files.createTempDirectory("flotilla-zk-import-"); // has the mode 0700
@@ -194,7 +196,7 @@ final class Replay implements Closeable {
       if (haveLogsEndedEarlier()) {
         throwUnlessLastWritesMayBeLost("the logs in %s end before snapshot.%x".formatted(folder.logFolder(), snapshotZxid));
       }
-      tree.requireAcls();
+      tree.requireAcls(top);
       return new Result(tree, sessions.keySet(), lastZxid);
     }
 

@@ -69,9 +69,12 @@ final class ReplayedTree extends DataTree {
     return replayed != null ? replayed : super.getACL(node);
   }
 
-  /** Throws an {@link IOException} that names a znode without its ACL. */
-  void requireAcls() throws IOException {
-    visit(Paths.ROOT, (path, node) -> {
+  /** Throws an {@link IOException} that names a znode of this subtree without its ACL. */
+  void requireAcls(String top) throws IOException {
+    if (getNode(top) == null) {
+      return;
+    }
+    visit(top, (path, node) -> {
       try {
         var _ = aclOf(node);
       } catch (RuntimeException missing) {

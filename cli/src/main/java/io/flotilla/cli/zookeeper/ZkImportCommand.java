@@ -100,7 +100,7 @@ final class ZkImportCommand implements Callable<Integer> {
 
   private FolderContent read(ZooKeeperFolder folder, SubtreeMove move, TreeCalls.State state) throws IOException, InterruptedException {
     FolderContent content;
-    try (Replay replay = new Replay(folder, mayLackLastWrites, this::say)) {
+    try (Replay replay = new Replay(folder, move.from(), mayLackLastWrites, this::say)) {
       content = new FolderContent(replay.run(), move, state.containerDelayMillis(), System.currentTimeMillis());
     }
     folder.requireUnchanged();

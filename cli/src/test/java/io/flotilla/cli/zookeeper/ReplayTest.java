@@ -150,6 +150,16 @@ class ReplayTest {
     assertRefused(dataDir, "znode '/n1': its ACL is missing");
   }
 
+  @Test
+  void aMissingAclDoesNotStopTheImportOfAnotherSubtree() throws Exception {
+    saveWhile(_ -> tree.setACL("/n1", aclOf("in no log"), 1));
+    delete("snapshot.2", "snapshot.4", "log.1", "log.3");
+
+    try (Replay replay = new Replay(ZooKeeperFolder.open(dataDir, Optional.empty()), "/n2", false, notes::add)) {
+      assertThat(new FolderContent(replay.run(), new SubtreeMove("/n2", "/app"), 1, NOW_MILLIS).znodes()).hasSize(1);
+    }
+  }
+
   /** Any four bytes of a file become a number that could be a length or a count. */
   @ParameterizedTest
   @ValueSource(strings = {"snapshot.4", "snapshot.4.gz", "snapshot.4.snappy", "log.5"})
@@ -346,14 +356,14 @@ class ReplayTest {
   }
 
   private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {
-    try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), false, notes::add)) {
+    try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), "/", false, notes::add)) {
       return new FolderContent(replay.run(), SubtreeMove.WHOLE_TREE, 1, NOW_MILLIS);
     }
   }
 
   private void assertLacksLastWrites(String reason, long zxid) throws IOException, InterruptedException {
     assertThatThrownBy(() -> read(dataDir, Optional.empty())).hasMessageContainingAll(reason, "--without-last-writes");
-    try (Replay replay = new Replay(ZooKeeperFolder.open(dataDir, Optional.empty()), true, notes::add)) {
+    try (Replay replay = new Replay(ZooKeeperFolder.open(dataDir, Optional.empty()), "/", true, notes::add)) {
       assertThat(replay.run().zxid()).isEqualTo(zxid);
     }
   }
