@@ -18,6 +18,7 @@ const MAX_BUCKETS = 50;
 const SCANNED_VERSIONS = 1000;
 const MAX_SCANS = 20;
 const PAGE_ITEMS = 100;
+const MILLIS_PER_SCAN = 2000;
 
 const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
 const entry = (kind, target, name, isChosen) =>
@@ -26,15 +27,16 @@ const entry = (kind, target, name, isChosen) =>
 export const objectHref = (bucket, key) => link('files', { bucket, prefix: folderOf(key), key });
 
 /** Returns a function that returns the content, or null if the file store is disabled. */
-export function buckets({ parameters, session, refresh }) {
+export function buckets({ parameters, session, refresh, signal }) {
   const place = { prefix: '', ...Object.fromEntries(parameters) };
   const folder = folderOf(place.prefix);
   const panel = objectPanel(place, session, refresh);
+  const listDeleted = deletedReader(place, signal);
   const listBuckets = bucketList(refresh);
   return async () => {
     if (!place.bucket) return get('files/buckets').then(listBuckets, unlessMissing);
     const settings = await readSettings(place.bucket);
-    const [list, details] = await Promise.all([orProblem(folderList(place, session)), place.key && orProblem(panel(settings))]);
+    const [list, details] = await Promise.all([orProblem(folderList(place, session, listDeleted)), place.key && orProblem(panel(settings))]);
     const uploadButton = mayWriteFile(session, place.bucket, folder)
       && button('Upload', () => upload(place.bucket, folder), { class: 'primary' });
     return html.div({ class: details ? 'columns' : 'stack' },
@@ -77,10 +79,10 @@ function ancestors({ bucket, prefix }) {
     names.length > MAX_ANCESTORS && html.li('…'), folders.slice(-MAX_ANCESTORS));
 }
 
-async function folderList({ bucket, prefix, view, after, key }, session) {
+async function folderList({ bucket, prefix, view, after, key }, session, listDeleted) {
   if (!filePrefixes(session).some(url => `s3://${bucket}/${prefix}`.startsWith(url))) return readableParts(bucket, session);
   const isDeleted = view === 'deleted';
-  const page = await (isDeleted ? readDeleted(bucket, prefix, after) : get(`${bucketPath(bucket)}?${query({ prefix, after })}`));
+  const page = await (isDeleted ? listDeleted() : get(`${bucketPath(bucket)}?${query({ prefix, after })}`));
   const nameOf = whole => whole.slice(folderOf(prefix).length) || '(empty name)';
   const folderRow = folder => [entry('folder', { bucket, prefix: folder, view }, nameOf(folder)), '', ''];
   const objectRow = object => [
@@ -93,6 +95,20 @@ async function folderList({ bucket, prefix, view, after, key }, session) {
     page.next && html.p(html.a({ href: link('files', { bucket, prefix, view, after: page.next }) }, 'Next page'))];
 }
 
+/** After several scans, it keeps the result for some polls. Otherwise an open page would scan a large bucket without a pause. */
+function deletedReader({ bucket, prefix, after }, signal) {
+  let page;
+  let expires = 0;
+  addEventListener('changed', () => expires = 0, { signal });
+  return async () => {
+    if (expires <= Date.now()) {
+      page = await readDeleted(bucket, prefix, after);
+      expires = Date.now() + (page.scans - 1) * MILLIS_PER_SCAN;
+    }
+    return page;
+  };
+}
+
 /** A page of the API may be empty and still have a next one. */
 async function readDeleted(bucket, prefix, after) {
   const [folders, objects] = [[], []];
@@ -102,8 +118,8 @@ async function readDeleted(bucket, prefix, after) {
     folders.push(...page.folders);
     objects.push(...page.objects);
     after = page.next;
-  } while (after && folders.length + objects.length < PAGE_ITEMS && ++scans < MAX_SCANS);
-  return { folders, objects, next: after };
+  } while (++scans < MAX_SCANS && after && folders.length + objects.length < PAGE_ITEMS);
+  return { folders, objects, next: after, scans };
 }
 
 function readableParts(bucket, session) {

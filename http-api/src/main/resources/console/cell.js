@@ -1,9 +1,10 @@
 // Shows and edits one cell of a table, with the views and the editor of keys.
 
 import { get, query, send, unlessMissing } from './api.js';
+import { overwriting, unlessChanged } from './conflict.js';
 import { html } from './dom.js';
 import { bytes, dateAndTime, fromBase64, textOf, toBase64 } from './format.js';
-import { editButton, preview, viewChooser, viewsOf } from './value.js';
+import { editButton, preview, valueIn, viewChooser, viewsOf } from './value.js';
 import { card, empty, facts, keyText, note } from './widgets.js';
 
 export const timeOf = micros => html.span({ title: `Timestamp ${micros}` }, dateAndTime(micros / 1000));
@@ -29,6 +30,14 @@ const columnsOf = rowPath => ({
     ops: [{ op: 'set', column, value: toBase64(value) }],
   }),
 });
+
+/** Asks before it replaces a cell. @type {(rowPath: string, column: string, onSet: () => void) => import('./dialog.js').Work} */
+export function settingCell(rowPath, column, onSet) {
+  const columns = columnsOf(rowPath);
+  const subject = { ...valueIn(columns, column), describe: stored => ['The cell already has a value:', preview(stored, viewsOf(stored)[0])] };
+  return unlessChanged(subject, null,
+    overwriting((current, { value }) => columns.write(column, current, new TextEncoder().encode(value)).then(onSet)));
+}
 
 /** Returns a function of the row's cells that returns the panel. Without a timestamp, it follows the column's newest version. */
 export function cellPanel({ column, timestamp }, isWritable, refresh) {

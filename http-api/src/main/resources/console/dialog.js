@@ -53,6 +53,8 @@ export function ask(title, verb, work, ...content) {
     run(override.work, valuesOf(confirm.form));
   }));
   const dialog = create(title, values => run(work, values), [content, status], confirm);
+  // An override answers an objection to the earlier input. Other input must pass the checks again.
+  dialog.addEventListener('input', () => status.querySelector('button')?.remove());
   open(dialog);
 }
 
@@ -75,7 +77,18 @@ function create(title, submit, content, confirm) {
   const dialog = html.dialog({ 'aria-label': title, onclose: () => dialog.remove() },
     form('stack', submit, html.h2(title), content, html.footer({ class: 'row' }, confirm, close)));
   close.autofocus = !dialog.querySelector('label, [autofocus]'); // Otherwise a doubled Enter would confirm the action.
+  ignoreRepeatedEnter(dialog);
   return dialog;
+}
+
+/** A form may be valid as it opens. The Enter that has opened it must not submit it too, whether it is doubled or held down. */
+function ignoreRepeatedEnter(dialog) {
+  let hasInput = false;
+  dialog.addEventListener('input', () => hasInput = true);
+  dialog.addEventListener('keydown', event => {
+    const isUnwanted = event.target.matches('select, input:not([type=file])') ? !hasInput : event.repeat && event.target.matches('button');
+    if (event.key === 'Enter' && isUnwanted) event.preventDefault();
+  });
 }
 
 const open = dialog => document.body.appendChild(dialog).showModal();

@@ -8,8 +8,9 @@ import { preview, viewChooser, viewsOf } from './value.js';
 import { card, empty, facts, figures, heading, keyText, marked, note, notice, numeric, orProblem, table } from './widgets.js';
 
 const PAGE_ITEMS = 100;
-/** The API lists keys by name, so the console sorts its largest page. */
+/** The API lists keys by name, so the console sorts them. */
 const SORTED_ITEMS = 1000;
+const MAX_SORTED_PAGES = 50;
 
 export function etcd({ parameters, refresh }) {
   const place = Object.fromEntries(['prefix', 'start', 'order', 'id'].map(name => [name, parameters.get(name)]));
@@ -54,11 +55,23 @@ const closedNotice = () => notice('warning', html.strong('An import or a restore
 const prefixSearch = ({ prefix, order }) => form('row search', values => location.hash = link('etcd', { ...values, order }),
   field('Prefix', 'prefix', { value: prefix ?? '', spellcheck: 'false' }), html.button('Show'));
 
+/** A page also ends after some thousand deleted keys, which a busy lock leaves until the next compaction. */
+async function readToSort(prefix, next) {
+  const keys = [];
+  let pages = 0;
+  do {
+    const page = await get(`etcd/keys?${query({ prefix, start: next, limit: SORTED_ITEMS })}`);
+    keys.push(...page.keys);
+    next = page.next;
+  } while (next && keys.length < SORTED_ITEMS && ++pages < MAX_SORTED_PAGES);
+  return { keys, next };
+}
+
 async function keyList({ prefix, start, order, id }) {
   const isByCreation = order === 'created';
-  const page = await get(`etcd/keys?${query({ prefix, start, limit: isByCreation ? SORTED_ITEMS : PAGE_ITEMS })}`);
+  const page = await (isByCreation ? readToSort(prefix, start) : get(`etcd/keys?${query({ prefix, start, limit: PAGE_ITEMS })}`));
   if (isByCreation && page.next) {
-    return empty('Too many keys to sort', `Choose a prefix with at most ${count(SORTED_ITEMS)} keys, such as the name of a lock.`);
+    return empty('Too many keys to sort', `Choose a prefix with at most ${count(SORTED_ITEMS)} keys, such as the name of a lock, or compact the history.`);
   }
   const keys = isByCreation ? page.keys.toSorted((a, b) => a.createRevision - b.createRevision) : page.keys;
   const row = each => [

@@ -86,6 +86,11 @@ async function followSession() {
   setTimeout(followSession, POLL_MILLIS);
 }
 
+/** The login form does not poll, because the node would count each request as a refusal. */
+function onFocus() {
+  if (!session) get('session').then(() => session || start(), () => {});
+}
+
 function onSession(latest) {
   if (!latest) return showLogin();
   session = latest;
@@ -200,6 +205,7 @@ function showLoginForm(failure) {
 }
 
 addEventListener('hashchange', onAddress);
+addEventListener('focus', onFocus);
 showFrame('Console');
 onAddress();
 followSession();

@@ -1,12 +1,12 @@
 // The rows of one table, and the versions of one row.
 
 import { get, link, query, send, unlessMissing } from './api.js';
-import { cellPanel, timeOf } from './cell.js';
+import { cellPanel, settingCell, timeOf } from './cell.js';
 import { deleting, unlessChanged } from './conflict.js';
 import { action, button, field, prefixSearch } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { bytes, fromBase64, hexOf, plural, textOf, toBase64, visible } from './format.js';
+import { bytes, fromBase64, hexOf, plural, textOf, visible } from './format.js';
 import { mayWrite } from './rights.js';
 import { valueField } from './value.js';
 import { ACTIONS, card, empty, facts, heading, keyText, long, marked, note, orProblem, table } from './widgets.js';
@@ -118,9 +118,9 @@ function valueOf(base64, cut = String) {
 }
 
 function set(place, chosenRow, firstColumn) {
-  const save = async ({ row, column, value }) => {
-    await send('POST', rowPath(place.table, row), { ops: [{ op: 'set', column, value: toBase64(new TextEncoder().encode(value)) }] });
-    location.hash = link('tables', { ...place, row });
+  const save = values => {
+    const { row, column } = values;
+    return settingCell(rowPath(place.table, row), column, () => location.hash = link('tables', { ...place, row }))(values);
   };
   ask('Set a cell', 'Set', save, field('Row', 'row', { value: chosenRow ?? '', required: true }),
     field('Column, as FAMILY:QUALIFIER', 'column', { value: firstColumn, required: true }), valueField('Value', ''));

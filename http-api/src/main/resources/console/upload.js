@@ -18,17 +18,38 @@ export function upload(bucket, folder) {
   const chooser = field('Files', 'files', { type: 'file', multiple: true, required: true });
   /** After a failure, another click skips the files that have arrived. */
   const stored = new Set();
-  const storeAll = async (values, report) => {
+  /** The ETag that each key had at the first attempt. Another attempt must not replace what has been written since. */
+  const seen = new Map();
+  const accept = targets => targets.forEach(({ key, etag }) => seen.set(key, etag));
+  const findTargets = async values => {
     const targets = [];
     for (const file of [...chooser.lastChild.files].filter(each => !stored.has(each))) {
       const key = values.folder.replace(/[^/]$/, '$&/') + file.name;
       targets.push({ file, key, etag: (await retried(() => findObject(bucket, key)))?.etag });
     }
     if (!values.replaces) refuseExisting(targets.filter(target => target.etag));
-    for (const { file, ...target } of targets) {
-      await store(file, `${bucketPath(bucket)}/uploads`, target, sentBytes => report(
-        progress('Upload', sentBytes / Math.max(1, file.size), `${bytes(sentBytes)} of ${bytes(file.size)}`),
-        html.p(visible(file.name))));
+    refuseChanged(targets.filter(({ key, etag }) => etag && seen.has(key) && seen.get(key) !== etag));
+    accept(targets);
+    return targets;
+  };
+  const refuseChanged = changed => {
+    if (changed.length === 0) return;
+    const work = (values, report) => {
+      accept(changed);
+      return storeAll(values, report);
+    };
+    throw objection('Another client has written these objects:', keysOf(changed), { verb: 'Overwrite', work });
+  };
+  const storeAll = async (values, report) => {
+    for (const { file, ...target } of await findTargets(values)) {
+      try {
+        await store(file, `${bucketPath(bucket)}/uploads`, target, sentBytes => report(
+          progress('Upload', sentBytes / Math.max(1, file.size), `${bytes(sentBytes)} of ${bytes(file.size)}`),
+          html.p(visible(file.name))));
+      } catch (error) {
+        if (error.status === 412) await findTargets(values); // It explains the conflict.
+        throw error;
+      }
       stored.add(file);
     }
   };
@@ -39,9 +60,10 @@ export function upload(bucket, folder) {
 /** Names all of them, because the user may answer by replacing them. */
 function refuseExisting(existing) {
   if (existing.length === 0) return;
-  throw objection('Nothing was uploaded, because these objects already exist:',
-    html.div(existing.map(({ key }) => html.p(keyText(key)))));
+  throw objection('The upload would replace these objects, which already exist:', keysOf(existing));
 }
+
+const keysOf = targets => html.div(targets.map(({ key }) => html.p(keyText(key))));
 
 /** Each request of an upload may be sent twice, so an election or an overloaded node does not end the upload. */
 async function retried(step, attempt = 1) {

@@ -52,7 +52,7 @@ record AccessScreenTour(Browser browser, LocalCluster cluster) {
     browser.press("Close");
     browser.awaitClosed();
     browser.press("New S3 key");
-    browser.type(Keys.ENTER);
+    browser.type(Keys.TAB, Keys.ENTER);
     browser.awaitText("aws_secret_access_key = ");
     browser.press("Close");
     browser.awaitClosed();

@@ -55,6 +55,14 @@ class ConsoleSafetyTest {
         throw new TypeError();
       };""";
 
+  /** Holds the next request that is no read until {@code resume()}. */
+  private static final String HOLD_CHANGE = """
+      const real = window.fetch;
+      window.fetch = async (url, options) => {
+        if (options.method && !window.resume) await new Promise(resolve => window.resume = resolve);
+        return real(url, options);
+      };""";
+
   @AutoClose
   private Browser browser;
   @AutoClose
@@ -111,10 +119,63 @@ class ConsoleSafetyTest {
 
   @Test
   @Order(1)
+  void aWriteBetweenTheComparisonAndTheRequestIsNotOverwritten() throws IOException {
+    cluster.complete("n1", "PUT", "/v1/kv/close", "first");
+    open("keys?key=close");
+    browser.press("Edit");
+    pressDuring("Save", () -> cluster.complete("n1", "PUT", "/v1/kv/close", "theirs"));
+    awaitInDialog("Another client has written");
+
+    assertThat(cluster.get("n1", "/v1/kv/close").body()).isEqualTo("theirs");
+    browser.driver.findElement(By.name("value")).sendKeys("!");
+    assertThat(browser.textOf("dialog button")).as("other input is compared again").doesNotContain("Overwrite");
+  }
+
+  @Test
+  @Order(1)
+  void aSecondUploadDoesNotOverwriteAnotherObject() throws IOException {
+    try (S3Client client = new FilesCluster(cluster).client("n1")) {
+      client.createBucket(request -> request.bucket("shared"));
+      open("files?bucket=shared");
+      browser.press("Upload");
+      browser.driver.findElement(By.name("files")).sendKeys(Files.writeString(folder.resolve("a.txt"), "mine").toString());
+      browser.driver.findElement(By.name("replaces")).click();
+      pressDuring("Upload", () -> client.putObject(request -> request.bucket("shared").key("a.txt"), RequestBody.fromString("theirs")));
+    }
+    awaitInDialog("Another client has written");
+    browser.press("Upload");
+    Await.until("the second attempt ends", () -> !browser.text().contains("Working"));
+
+    String content = "/v1/files/buckets/shared/content?key=a.txt";
+    assertThat(cluster.get("n1", content).body()).isEqualTo("theirs");
+    confirm("Overwrite");
+    assertThat(cluster.get("n1", content).body()).isEqualTo("mine");
+  }
+
+  @Test
+  @Order(1)
+  void aSecondEnterDoesNotSubmitAFormThatOpensValid() throws IOException {
+    cluster.expect(201, "PUT", "/v1/tables/pages", "{'families':{'page':{}}}");
+    setCell("pages", "page:", "kept");
+    open("tables?table=pages&row=r");
+    browser.press("Set a cell");
+    browser.type(Keys.ENTER);
+    assertThat(browser.textOf("dialog[open] [role=status]")).isEmpty();
+
+    browser.press("Set");
+    awaitInDialog("The cell already has a value: kept");
+    browser.driver.findElement(By.name("value")).sendKeys("new");
+    browser.press("Set");
+    confirm("Overwrite");
+    assertThat(cluster.expect(200, "GET", "/v1/tables/pages/rows/r", "").at("/cells/0/value").binaryValue()).asString(UTF_8).isEqualTo("new");
+  }
+
+  @Test
+  @Order(1)
   void aSecondEnterDoesNotCloseASecret() {
     open("access");
     browser.press("New token");
-    browser.type(Keys.ENTER);
+    browser.type(Keys.TAB, Keys.ENTER);
     browser.awaitText("It is not shown again");
     browser.type(Keys.ENTER);
 
@@ -220,7 +281,8 @@ class ConsoleSafetyTest {
     browser.press("Save");
     awaitInDialog("777");
     confirm("Overwrite");
-    browser.awaitText("0 of 10");
+    assertThat(cluster.expect(200, "GET", "/v1/quotas", "").path("quotas")).filteredOn(quota -> quota.path("prefix").asString().equals("a/"))
+        .extracting(quota -> quota.at("/limit/keys").asInt()).containsExactly(10);
   }
 
   @Test
@@ -260,6 +322,8 @@ class ConsoleSafetyTest {
     browser.press("Save");
     awaitInDialog("You are removing your own admin permission");
     browser.check("own-admin");
+    assertThat(cluster.expect(200, "GET", "/v1/access", "").path("names"))
+        .anyMatch(user -> user.path("name").asString().equals("alice") && user.path("admin").asBoolean());
   }
 
   @Test
@@ -300,6 +364,7 @@ class ConsoleSafetyTest {
         client.create(path, null, OPEN_ACL_UNSAFE, PERSISTENT);
         Await.until("etcd has the key", () -> etcd.put(path, ""));
       }
+      etcd.leaveDeletedKeys("/lock/", 5_000);
     } finally {
       client.close();
     }
@@ -308,7 +373,7 @@ class ConsoleSafetyTest {
     Await.until("the oldest znode is first", () -> browser.textOf(".labelled").equals("c a b"));
     browser.check("zookeeper-by-creation");
     open("etcd?prefix=/lock/");
-    browser.awaitText("/lock/a");
+    browser.awaitText("No keys on this page");
     browser.press("By creation");
     Await.until("the oldest key is first", () -> browser.textOf("td a").equals("/lock/c /lock/a /lock/b"));
     browser.check("etcd-by-creation");
@@ -438,6 +503,15 @@ class ConsoleSafetyTest {
       browser.driver.findElement(By.cssSelector("[aria-label='%s']".formatted(label))).click();
       return true;
     });
+  }
+
+  /** The other client's write comes after the page has compared, and before its request. */
+  private void pressDuring(String button, Runnable otherWrite) {
+    browser.driver.executeScript(HOLD_CHANGE);
+    browser.press(button);
+    Await.until("the page sends its change", () -> (Boolean) browser.driver.executeScript("return 'resume' in window"));
+    otherWrite.run();
+    browser.driver.executeScript("resume()");
   }
 
   private void confirm(String button) {

@@ -326,7 +326,7 @@ class ConsoleTest {
     }
     open("shards");
     browser.press("Add a group");
-    browser.type(Keys.ENTER);
+    browser.type(Keys.TAB, Keys.ENTER);
     browser.awaitClosed();
     browser.press("Split");
     browser.type("texts/20", Keys.ENTER);

@@ -15,6 +15,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,6 +61,17 @@ public final class JsonClient implements AutoCloseable {
   public boolean put(String key, String value) {
     return call(Method.PUT, "{'key':'%s','value':'%s'}".formatted(Messages.base64(key), Messages.base64(value)))
         .has("header");
+  }
+
+  /** Creates and deletes the keys {@code prefix + 0} and so on, as the waiters of a lock do. {@code count} must be a multiple of 100. */
+  public void leaveDeletedKeys(String prefix, int count) {
+    for (int first = 0; first < count; first += 100) {
+      String puts = IntStream.range(first, first + 100)
+          .mapToObj(number -> "{'requestPut':{'key':'%s'}}".formatted(Messages.base64(prefix + number))).collect(Collectors.joining(","));
+      Await.until("etcd has the keys", () -> call(Method.TXN, "{'success':[%s]}".formatted(puts)).has("header"));
+    }
+    String range = "{'key':'%s','rangeEnd':'%s'}".formatted(Messages.base64(prefix + "0"), Messages.base64(prefix + ":"));
+    Await.until("etcd has deleted the keys", () -> call(Method.DELETE_RANGE, range).has("header"));
   }
 
   /** Empty also after an error. */
