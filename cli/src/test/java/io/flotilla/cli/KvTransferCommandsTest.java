@@ -30,10 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KvTransferCommandsTest {
   private static final String ADMIN = "200 {'admin':true}";
   private static final String NO_QUOTAS = "200 {'quotas':[]}";
+  private static final String ROOM = "200 {'nodes':[{'replicas':1,'freeBytes':1000000}]}";
   private static final String ABSENT = ScriptedNode.refusal(404);
   private static final String FITS = ScriptedNode.refusal(412);
   private static final String DONE = "200 {}";
-  private static final String[] WRITE_OF_EMPTY_KEY = {NO_QUOTAS, ADMIN, ABSENT, ABSENT, DONE};
+  private static final String[] WRITE_OF_EMPTY_KEY = {NO_QUOTAS, ROOM, ADMIN, ABSENT, ABSENT, DONE};
   private static final String TABLE = "200 {'families':{'f':{}}}";
 
   private final CapturedCommandLine flotilla = new CapturedCommandLine();
@@ -103,7 +104,7 @@ class KvTransferCommandsTest {
     Family aging = Family.keeping(2).withMaxAge(Duration.ofDays(1));
     Path backup = backupWith(new SavedKey(Key.of(TableKeys.ofTable("web")), definitionOf(aging), 1, 1, 1, Optional.empty()));
 
-    assertThat(node.run(flotilla, "backup restore " + backup + " --table web --as old", NO_QUOTAS, ADMIN, ABSENT, FITS, ABSENT, DONE))
+    assertThat(node.run(flotilla, "backup restore " + backup + " --table web --as old", NO_QUOTAS, ROOM, ADMIN, ABSENT, FITS, ABSENT, DONE))
         .as(flotilla.err()).isZero();
 
     assertThat(node.bodies.getLast()).isEqualTo(new String(definitionOf(Family.keeping(2)), StandardCharsets.UTF_8));
@@ -121,7 +122,7 @@ class KvTransferCommandsTest {
     assertThat(node.run(flotilla, command, TABLE)).isOne();
     assertThat(flotilla.err()).contains("line 3: the row 'b' has no value", "--skip-empty-rows", "Nothing was imported.");
 
-    assertThat(node.run(flotilla, command + " --skip-empty-rows", TABLE, ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
+    assertThat(node.run(flotilla, command + " --skip-empty-rows", TABLE, ADMIN, NO_QUOTAS, ROOM, ABSENT, FITS, DONE, DONE)).isZero();
   }
 
   @Test
@@ -131,8 +132,8 @@ class KvTransferCommandsTest {
     assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[{'row':'00000001'}]}")).isOne();
     assertThat(flotilla.err()).contains("already has the row '00000001'", "--row-prefix", "--overwrite");
 
-    assertThat(node.run(flotilla, command + " --overwrite", TABLE, ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
-    assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[]}", ADMIN, NO_QUOTAS, ABSENT, FITS, DONE, DONE)).isZero();
+    assertThat(node.run(flotilla, command + " --overwrite", TABLE, ADMIN, NO_QUOTAS, ROOM, ABSENT, FITS, DONE, DONE)).isZero();
+    assertThat(node.run(flotilla, command, TABLE, "200 {'rows':[]}", ADMIN, NO_QUOTAS, ROOM, ABSENT, FITS, DONE, DONE)).isZero();
   }
 
   @Test

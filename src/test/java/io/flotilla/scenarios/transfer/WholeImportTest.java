@@ -103,6 +103,23 @@ class WholeImportTest {
   }
 
   @Test
+  void anImportBeyondTheStoreIsRefusedFirst(@TempDir Path other) throws Exception {
+    String value = Base64.getEncoder().encodeToString(new byte[10_000]);
+    Files.writeString(other.resolve("keys"), joined(1_000, key -> "{\"key\":\"%03d\",\"value\":\"%s\"}\n".formatted(key, value)));
+    Files.writeString(other.resolve("rows"), joined(1_000, row -> line("r" + row, cell("f:a", 10_000))));
+    try (LocalCluster small = LocalCluster.start(other.resolve(".flotilla"), 1, LocalCluster.PATIENT,
+        "flotilla.raft.max-state-size=8 MiB", "flotilla.kv.records-in-memory=all", "flotilla.kv.history-size=0")) {
+      small.expect(201, "PUT", "/v1/tables/web", "{'families':{'f':{}}}");
+
+      for (String command : List.of("kv import keys", "kv import keys --overwrite", "table web import rows")) {
+        assertThat(Cli.run(other, command.split(" ", -1)).err()).contains("the store has", "Nothing was imported.");
+      }
+      assertThat(small.expect(200, "GET", "/v1/kv", "").path("items")).as("the table's definition").hasSize(1);
+      assertThat(Cli.run(other, "kv", "import", "keys", "--prefix", "1").out()).startsWith("Imported 100 keys");
+    }
+  }
+
+  @Test
   void aSignalLeavesNoRowHalfWritten() throws Exception {
     create("stopped", "{}");
     Files.writeString(folder.resolve("long"), joined(5, at -> line("a", cell("f:" + at, 60_000))) + line("b", cell("f:a", 1)));

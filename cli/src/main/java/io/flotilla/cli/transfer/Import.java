@@ -53,18 +53,18 @@ final class Import {
   }
 
   /**
-   * Refuses keys that the caller may not write, values that are too large, keys with other values, and what exceeds a quota.
+   * Refuses keys that the caller may not write, values that are too large, keys with other values, and what has no room.
    * Changes nothing.
    */
-  void check(QuotaRoom quotas) throws IOException {
+  void check(Room room) throws IOException {
     List<String> writable = store.writablePrefixes();
     forEachBatch("checking", batch -> {
       for (Entry entry : batch) {
         checkPermission(entry, writable);
         largest = largest.filter(former -> former.value().length >= entry.value().length).or(() -> Optional.of(entry));
       }
-      if (!overwrites || batch.stream().anyMatch(quotas::covers)) {
-        store.readAll(batch, (entry, stored) -> check(entry, stored, quotas));
+      if (!overwrites || !batch.stream().allMatch(entry -> room.isCertainFor(entry, spool))) {
+        store.readAll(batch, (entry, stored) -> check(entry, stored, room));
       }
     });
     if (largest.isPresent()) {
@@ -79,14 +79,14 @@ final class Import {
     }
   }
 
-  private void check(Entry entry, Optional<byte[]> stored, QuotaRoom quotas) throws BadFileException {
+  private void check(Entry entry, Optional<byte[]> stored, Room room) throws BadFileException {
     Match match = matchOf(entry, stored);
     if (match == Match.DIFFERENT && !overwrites) {
       firstConflict = firstConflict.or(() -> Optional.of(entry));
       conflicts++;
       conflictingRows.add(entry);
     } else if (match != Match.SAME) {
-      quotas.book(entry, stored, entry.value().length);
+      room.book(entry, stored, entry.value().length);
     }
   }
 

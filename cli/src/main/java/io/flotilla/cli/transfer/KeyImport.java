@@ -73,7 +73,7 @@ public record KeyImport(Retries nodes, AllowOpenOption allowOpen, boolean overwr
         }
         work = new Import(spool, new RemoteStore(nodes), overwrites,
             choice.isTable ? OptionalLong.of(rows.rows()) : OptionalLong.empty(), err());
-        work.check(new QuotaRoom(nodes));
+        work.check(new Room(nodes));
       } catch (IOException | CommandFailedException failure) {
         throw new CommandFailedException(reasonOf(failure, source) + "\nNothing was imported.", failure);
       }

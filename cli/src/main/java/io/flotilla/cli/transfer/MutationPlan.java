@@ -30,7 +30,7 @@ final class MutationPlan {
 
   private final RemoteTable table;
   private final RemoteStore store;
-  private final QuotaRoom quotas;
+  private final Room room;
   private final SizeLimit values;
   private final SizeLimit bodies;
   private final Spool mutations;
@@ -52,7 +52,7 @@ final class MutationPlan {
     if (store.writablePrefixes().stream().noneMatch(definition.toString()::startsWith)) {
       throw new CommandFailedException("your user has no permission to write the table %s, so nothing was imported".formatted(table.name()));
     }
-    quotas = new QuotaRoom(nodes);
+    room = new Room(nodes);
     values = store.valueLimit(definition);
     bodies = store.bodyLimit(definition);
   }
@@ -98,7 +98,7 @@ final class MutationPlan {
       }
       addCell(column, cell, Math.max(formerBytes, bytes));
     }
-    quotas.book(column, stored, bytes);
+    room.book(column, stored, bytes);
   }
 
   private List<Cell> liveCellsOf(Entry column, TableRules rules) throws IOException {

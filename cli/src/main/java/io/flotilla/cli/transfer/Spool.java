@@ -66,6 +66,7 @@ final class Spool implements Closeable {
   private final FileChannel file;
   private final DataOutputStream out;
   private long count;
+  private long sizeBytes;
 
   Spool(Path folder) {
     this.folder = folder;
@@ -84,6 +85,7 @@ final class Spool implements Closeable {
         out.writeLong(entry.ttl().get().toMillis());
       }
       count++;
+      sizeBytes += entry.sizeBytes();
     } catch (IOException e) {
       throw failureIn(folder, e);
     }
@@ -91,6 +93,11 @@ final class Spool implements Closeable {
 
   long count() {
     return count;
+  }
+
+  /** Of all keys and values. */
+  long sizeBytes() {
+    return sizeBytes;
   }
 
   /** Starts at the first entry. An earlier cursor must no longer be used. */

@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Books the writes of an import on the quotas, in their order, and refuses the first one that would not fit. */
-final class QuotaRoom {
+/** Books the writes of an import on the quotas and on the store's free space, in their order, and refuses the first one that would not fit. */
+final class Room {
   /** The quotas of etcd and of buckets. */
   private static final Pattern OF_OTHER_SERVICE = Pattern.compile("(etcd|s3)://");
+  /** About what the store needs for a key, in addition to its name and its value. */
+  private static final long RECORD_BYTES = 104;
 
   /** One quota, with the use that the writes so far would give it. */
   private static final class Account {
@@ -52,14 +54,26 @@ final class QuotaRoom {
   }
 
   private final List<Account> accounts;
+  private final long freeBytes;
+  private long bookedBytes;
 
-  QuotaRoom(Retries nodes) throws IOException {
+  Room(Retries nodes) throws IOException {
     accounts = Endpoints.ok(nodes.send(Endpoints.Request.get("/v1/quotas"))).path("quotas").valueStream().map(Account::new)
         .filter(account -> !OF_OTHER_SERVICE.matcher(account.prefix).lookingAt()).toList();
+    freeBytes = freeBytesOf(Endpoints.ok(nodes.send(Endpoints.Request.get("/v1/nodes"))).path("nodes"));
   }
 
-  boolean covers(Entry entry) {
-    return accounts.stream().anyMatch(account -> account.covers(entry));
+  /** What a majority of the nodes with data have free, because a group needs no more. One group may get all of the import. */
+  private static long freeBytesOf(JsonNode nodes) {
+    long[] sorted = nodes.valueStream()
+        .filter(node -> node.path("freeBytes").isNumber() && node.path("replicas").asInt() > 0 && !node.path("witness").asBoolean(false))
+        .mapToLong(node -> node.path("freeBytes").asLong()).sorted().toArray();
+    return sorted.length == 0 ? Long.MAX_VALUE : sorted[(sorted.length - 1) / 2];
+  }
+
+  /** Whether this entry of the input needs no booking, because it has room whatever is stored. */
+  boolean isCertainFor(Entry entry, Spool input) {
+    return input.sizeBytes() + input.count() * RECORD_BYTES <= freeBytes && accounts.stream().noneMatch(account -> account.covers(entry));
   }
 
   /**
@@ -78,6 +92,11 @@ final class QuotaRoom {
       }
       account.bytes += Math.max(0, moreBytes);
       account.keys += stored.isPresent() ? 0 : 1;
+    }
+    bookedBytes += stored.isPresent() ? Math.max(0, moreBytes) : moreBytes + RECORD_BYTES;
+    if (bookedBytes > freeBytes) {
+      throw entry.refused("the store has %s free, which is room only for the input before this; delete data, or give the nodes more space"
+          .formatted(Quantities.bytes(freeBytes)));
     }
   }
 }
