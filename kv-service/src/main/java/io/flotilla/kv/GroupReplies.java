@@ -11,6 +11,8 @@ import org.slf4j.LoggerFactory;
 public final class GroupReplies {
   public static final KvReply STAMP_REUSED =
       new KvReply.Conflict("the session has used this sequence number for another write; send this one with a higher number");
+  public static final KvReply NO_ROOM_FOR_REPLY = new KvReply.Conflict("the group keeps too many large replies for retries "
+      + "(flotilla.kv.max-session-size); send fewer batches at once that both write and read large values, or read them separately");
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
   private static final byte[] FAILED = KvResult.CODEC.encode(new KvReply.Failed());

@@ -1,5 +1,6 @@
 package io.flotilla.kv.client;
 
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -112,6 +113,10 @@ final class RoutedCall {
   }
 
   private KvAnswer forCaller(KvAnswer reply) {
+    // A contended read of several groups goes through their sessions too. Its caller can simply repeat it.
+    if (attempts.onlyReads() && GroupReplies.NO_ROOM_FOR_REPLY.equals(reply)) {
+      return new KvReply.Unavailable(KvReply.Reason.OVERLOADED);
+    }
     // The state machine drops a reply only after the client has confirmed it. If it was dropped anyway, the outcome of the write is unknown.
     boolean isUnknown = reply instanceof KvReply.OutcomeUnknown || (reply instanceof KvReply.SequenceSuperseded && !hasCallersStamp);
     return !isUnknown ? reply : attempts.onlyReads() ? new KvReply.Unavailable(KvReply.Reason.TIMED_OUT) : UNKNOWN;

@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Findings;
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
@@ -27,11 +28,6 @@ import java.util.function.Supplier;
 
 /** Executes one batch, or one write of a key: completely or not at all, even if it throws. It can also try a batch without applying it. */
 final class BatchRun {
-  /** A few thousand larger replies, which short commands can ask for at once, would fill the heap of each replica. */
-  private static final int SMALL_REPLY_BYTES = 4096;
-  private static final KvReply NO_ROOM_FOR_REPLY = new KvReply.Conflict("the group keeps too many replies for retries "
-      + "(flotilla.kv.max-session-size); send fewer batches at once that both write and read large values, or read them separately");
-
   /** What a part of a transaction would do. */
   record Trial(Optional<KvReply.CheckFailed> failedCheck, Branch then, Optional<Branch> otherwise, long maxBytes) {
     Findings findings(Findings.Positions positions) {
@@ -191,8 +187,8 @@ final class BatchRun {
     if (bytes > maxValueBytes) {
       return new KvReply.TooLarge(bytes, maxValueBytes);
     }
-    if (applied.readBytes() > SMALL_REPLY_BYTES && !hasRoomForLargeReply.getAsBoolean()) {
-      return NO_ROOM_FOR_REPLY;
+    if (applied.readBytes() > Session.SMALL_REPLY_BYTES && !hasRoomForLargeReply.getAsBoolean()) {
+      return GroupReplies.NO_ROOM_FOR_REPLY;
     }
     readBytes += applied.readBytes();
     return applied;

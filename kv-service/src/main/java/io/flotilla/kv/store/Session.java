@@ -8,6 +8,8 @@ import java.util.UUID;
 
 /** The state machine's record of one client: the replies that the client may still need for a retry. */
 final class Session {
+  /** A few thousand larger replies, which short commands can ask for at once, would fill the heap of each replica. */
+  static final int SMALL_REPLY_BYTES = 4096;
   /** Memory of a session without replies: this object, its id, its entry in the table of sessions and its empty map. */
   private static final long OVERHEAD_BYTES = 208;
   /** An entry of the map (40), its key (24) and the header of the array (16). */
@@ -19,19 +21,21 @@ final class Session {
   private long firstOutstanding;
   private long latestSequence;
   private long repliesBytes;
+  private long largeRepliesBytes;
 
   Session(UUID id) {
-    this(id, new TreeMap<>(), 0, 0, 0, 0);
+    this.id = id;
+    replies = new TreeMap<>();
   }
 
-  private Session(UUID id, NavigableMap<Long, byte[]> replies, long lastUsedMillis, long firstOutstanding, long latestSequence,
-      long repliesBytes) {
-    this.id = id;
-    this.replies = replies;
-    this.lastUsedMillis = lastUsedMillis;
-    this.firstOutstanding = firstOutstanding;
-    this.latestSequence = latestSequence;
-    this.repliesBytes = repliesBytes;
+  private Session(Session original) {
+    id = original.id;
+    replies = new TreeMap<>(original.replies);
+    lastUsedMillis = original.lastUsedMillis;
+    firstOutstanding = original.firstOutstanding;
+    latestSequence = original.latestSequence;
+    repliesBytes = original.repliesBytes;
+    largeRepliesBytes = original.largeRepliesBytes;
   }
 
   UUID id() {
@@ -64,7 +68,9 @@ final class Session {
   void forgetBefore(long sequence) {
     firstOutstanding = Math.max(firstOutstanding, sequence);
     while (!replies.isEmpty() && replies.firstKey() < firstOutstanding) {
-      repliesBytes -= sizeOf(replies.pollFirstEntry().getValue());
+      byte[] reply = replies.pollFirstEntry().getValue();
+      repliesBytes -= sizeOf(reply);
+      largeRepliesBytes -= lengthIfLarge(reply);
     }
   }
 
@@ -72,6 +78,7 @@ final class Session {
     replies.put(sequence, reply);
     latestSequence = Math.max(latestSequence, sequence);
     repliesBytes += sizeOf(reply);
+    largeRepliesBytes += lengthIfLarge(reply);
   }
 
   void unite(CopyPage.CopiedReply other) {
@@ -92,8 +99,16 @@ final class Session {
     return OVERHEAD_BYTES + repliesBytes;
   }
 
+  long largeRepliesBytes() {
+    return largeRepliesBytes;
+  }
+
   Session copy() {
-    return new Session(id, new TreeMap<>(replies), lastUsedMillis, firstOutstanding, latestSequence, repliesBytes);
+    return new Session(this);
+  }
+
+  private static long lengthIfLarge(byte[] reply) {
+    return reply.length > SMALL_REPLY_BYTES ? reply.length : 0;
   }
 
   private static long sizeOf(byte[] reply) {

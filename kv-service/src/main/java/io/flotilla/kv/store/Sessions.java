@@ -31,6 +31,7 @@ final class Sessions {
 
   private final LinkedHashMap<UUID, Session> byLastUse = new LinkedHashMap<>();
   private long sizeBytes;
+  private long largeRepliesBytes;
 
   /**
    * Returns the stored reply if the command was applied before. Otherwise applies it.
@@ -63,11 +64,14 @@ final class Sessions {
     return answer;
   }
 
-  /** Drops what no retry needs, and returns whether the sessions are within their limit then. */
+  /**
+   * Drops what no retry needs, and returns whether the large replies are within the limit then. Small ones do not count, because the text
+   * of a refusal may differ between releases, and all replicas must decide alike.
+   */
   boolean makeRoom(WriteCommand command, long timeMillis) {
     Optional.ofNullable(byLastUse.get(command.stamp().sessionId())).ifPresent(own -> dropConfirmed(own, command));
     evictIdle(command, timeMillis);
-    return sizeBytes <= command.bounds().maxSessionBytes();
+    return largeRepliesBytes <= command.bounds().maxSessionBytes();
   }
 
   private void evictIdle(WriteCommand command, long timeMillis) {
@@ -75,15 +79,25 @@ final class Sessions {
   }
 
   private void dropConfirmed(Session session, WriteCommand command) {
-    sizeBytes -= session.sizeBytes();
+    uncount(session);
     session.forgetBefore(command.firstOutstanding());
-    sizeBytes += session.sizeBytes();
+    count(session);
   }
 
   private void keep(Session session, long sequence, byte[] reply) {
-    sizeBytes -= session.sizeBytes();
+    uncount(session);
     session.keep(sequence, reply);
+    count(session);
+  }
+
+  private void count(Session session) {
     sizeBytes += session.sizeBytes();
+    largeRepliesBytes += session.largeRepliesBytes();
+  }
+
+  private void uncount(Session session) {
+    sizeBytes -= session.sizeBytes();
+    largeRepliesBytes -= session.largeRepliesBytes();
   }
 
   /** Another write must not get the stored reply. Otherwise its client would take it for applied. */
@@ -109,7 +123,7 @@ final class Sessions {
   /** Adds a session as the most recently used one. */
   Session add(Session session) {
     byLastUse.put(session.id(), session);
-    sizeBytes += session.sizeBytes();
+    count(session);
     return session;
   }
 
@@ -125,10 +139,10 @@ final class Sessions {
     if (session == null) {
       session = add(new Session(other.stamp().sessionId()));
     }
-    sizeBytes -= session.sizeBytes();
+    uncount(session);
     session.unite(other);
     use(session, timeMillis);
-    sizeBytes += session.sizeBytes();
+    count(session);
   }
 
   /** Copies all sessions for another thread, the least recently used first. This is fast, because the copies share the replies. */
@@ -150,7 +164,7 @@ final class Sessions {
       if (session.lastUsedMillis() >= beforeMillis) {
         return;
       }
-      sizeBytes -= session.sizeBytes();
+      uncount(session);
       sessions.remove();
     }
   }

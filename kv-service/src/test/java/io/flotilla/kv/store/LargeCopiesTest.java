@@ -14,6 +14,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -46,6 +47,21 @@ class LargeCopiesTest {
     assertThat(((KvReply.Found) group.get("written")).version()).isEqualTo(3);
     assertThat(putAndGet(OTHER, 0, 0, "small")).isInstanceOf(KvReply.BatchApplied.class);
     assertThat(putAndGet(SESSION, 2, 0, "large")).isInstanceOf(KvReply.BatchApplied.class);
+  }
+
+  @Test
+  void smallRepliesDoNotCount() {
+    IntStream.range(0, 20_000).forEach(session -> putAndGet(new UUID(0, session), 0, 0, "small"));
+
+    assertThat(putAndGet(SESSION, 0, 0, "large")).isInstanceOf(KvReply.BatchApplied.class);
+  }
+
+  @Test
+  void aRestoredReplicaDecidesAlike() throws IOException {
+    fillSessions();
+    group.restore(group.snapshot());
+
+    assertThat(putAndGet(OTHER, 0, 0, "large")).isInstanceOf(KvReply.Conflict.class);
   }
 
   @Test
