@@ -52,16 +52,15 @@ public record OutputKeys(String prefix, RecordStore store, boolean listsKeys) im
   public void commit(String jobId) throws IOException {
     if (isOurs(jobId)) {
       new KeyLists(prefix, jobId, store).close();
-      release(jobId);
     }
+    release(jobId);
   }
 
   @Override
   public void abort(String jobId) throws IOException {
-    if (!isOurs(jobId)) {
-      return;
+    if (isOurs(jobId)) {
+      new KeyLists(prefix, jobId, store).closeAndDeleteKeys();
     }
-    new KeyLists(prefix, jobId, store).closeAndDeleteKeys();
     release(jobId);   // last, so that an interrupted abort can be repeated
   }
 
