@@ -8,6 +8,7 @@ import { listFilter } from './filter.js';
 import { bytes, count, dateAndTime } from './format.js';
 import { icon } from './icons.js';
 import { objectPanel } from './object.js';
+import { paced } from './paced.js';
 import { filePrefixes, mayWriteFile } from './rights.js';
 import { upload } from './upload.js';
 import { card, empty, keyText, note, numeric, orProblem, table } from './widgets.js';
@@ -18,7 +19,6 @@ const MAX_BUCKETS = 50;
 const SCANNED_VERSIONS = 1000;
 const MAX_SCANS = 20;
 const PAGE_ITEMS = 100;
-const MILLIS_PER_SCAN = 2000;
 
 const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
 const entry = (kind, target, name, isChosen) =>
@@ -31,7 +31,7 @@ export function buckets({ parameters, session, refresh, signal }) {
   const place = { prefix: '', ...Object.fromEntries(parameters) };
   const folder = folderOf(place.prefix);
   const panel = objectPanel(place, session, refresh);
-  const listDeleted = deletedReader(place, signal);
+  const listDeleted = paced(() => readDeleted(place), signal);
   const listBuckets = bucketList(refresh);
   return async () => {
     if (!place.bucket) return get('files/buckets').then(listBuckets, unlessMissing);
@@ -95,22 +95,8 @@ async function folderList({ bucket, prefix, view, after, key }, session, listDel
     page.next && html.p(html.a({ href: link('files', { bucket, prefix, view, after: page.next }) }, 'Next page'))];
 }
 
-/** After several scans, it keeps the result for some polls. Otherwise an open page would scan a large bucket without a pause. */
-function deletedReader({ bucket, prefix, after }, signal) {
-  let page;
-  let expires = 0;
-  addEventListener('changed', () => expires = 0, { signal });
-  return async () => {
-    if (expires <= Date.now()) {
-      page = await readDeleted(bucket, prefix, after);
-      expires = Date.now() + (page.scans - 1) * MILLIS_PER_SCAN;
-    }
-    return page;
-  };
-}
-
 /** A page of the API may be empty and still have a next one. */
-async function readDeleted(bucket, prefix, after) {
+async function readDeleted({ bucket, prefix, after }) {
   const [folders, objects] = [[], []];
   let scans = 0;
   do {
@@ -119,7 +105,7 @@ async function readDeleted(bucket, prefix, after) {
     objects.push(...page.objects);
     after = page.next;
   } while (++scans < MAX_SCANS && after && folders.length + objects.length < PAGE_ITEMS);
-  return { folders, objects, next: after, scans };
+  return { folders, objects, next: after, requests: scans };
 }
 
 function readableParts(bucket, session) {

@@ -40,8 +40,9 @@ export function ask(title, verb, work, ...content) {
       dialog.close();
       dispatchEvent(new Event('changed'));
     } catch (error) {
+      const isSameInput = JSON.stringify(valuesOf(confirm.form)) === JSON.stringify(values);
       show(status, notice('failure', html.p(withLabel(error.message, confirm.form))), error.content,
-        error.override && overrideButton(error.override));
+        error.override && isSameInput && overrideButton(error.override));
       if (!dialog.open) open(dialog);
     }
     isWorking = false;

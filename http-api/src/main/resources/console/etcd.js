@@ -4,6 +4,7 @@ import { get, link, query, request, unlessMissing } from './api.js';
 import { field, form, orderChoice } from './controls.js';
 import { html } from './dom.js';
 import { bytes, count, textOf } from './format.js';
+import { paced } from './paced.js';
 import { preview, viewChooser, viewsOf } from './value.js';
 import { card, empty, facts, figures, heading, keyText, marked, note, notice, numeric, orProblem, table } from './widgets.js';
 
@@ -12,11 +13,12 @@ const PAGE_ITEMS = 100;
 const SORTED_ITEMS = 1000;
 const MAX_SORTED_PAGES = 50;
 
-export function etcd({ parameters, refresh }) {
+export function etcd({ parameters, refresh, signal }) {
   const place = Object.fromEntries(['prefix', 'start', 'order', 'id'].map(name => [name, parameters.get(name)]));
   const panel = place.id ? keyPanel(place.id, refresh) : async () => empty('Choose a key');
+  const listToSort = paced(() => readToSort(place.prefix, place.start), signal);
   const browse = async () => {
-    const [list, details] = await Promise.all([orProblem(keyList(place)), orProblem(panel())]);
+    const [list, details] = await Promise.all([orProblem(keyList(place, listToSort)), orProblem(panel())]);
     return html.div({ class: 'columns' }, html.section({ class: 'card stack' }, prefixSearch(place),
       orderChoice('etcd', { prefix: place.prefix }, place.order), list),
       html.div({ class: place.id ? 'stack chosen' : 'stack' }, details));
@@ -58,18 +60,18 @@ const prefixSearch = ({ prefix, order }) => form('row search', values => locatio
 /** A page also ends after some thousand deleted keys, which a busy lock leaves until the next compaction. */
 async function readToSort(prefix, next) {
   const keys = [];
-  let pages = 0;
+  let requests = 0;
   do {
     const page = await get(`etcd/keys?${query({ prefix, start: next, limit: SORTED_ITEMS })}`);
     keys.push(...page.keys);
     next = page.next;
-  } while (next && keys.length < SORTED_ITEMS && ++pages < MAX_SORTED_PAGES);
-  return { keys, next };
+  } while (++requests < MAX_SORTED_PAGES && next && keys.length < SORTED_ITEMS);
+  return { keys, next, requests };
 }
 
-async function keyList({ prefix, start, order, id }) {
+async function keyList({ prefix, start, order, id }, listToSort) {
   const isByCreation = order === 'created';
-  const page = await (isByCreation ? readToSort(prefix, start) : get(`etcd/keys?${query({ prefix, start, limit: PAGE_ITEMS })}`));
+  const page = await (isByCreation ? listToSort() : get(`etcd/keys?${query({ prefix, start, limit: PAGE_ITEMS })}`));
   if (isByCreation && page.next) {
     return empty('Too many keys to sort', `Choose a prefix with at most ${count(SORTED_ITEMS)} keys, such as the name of a lock, or compact the history.`);
   }

@@ -88,7 +88,7 @@ async function followSession() {
 
 /** The login form does not poll, because the node would count each request as a refusal. */
 function onFocus() {
-  if (!session) get('session').then(() => session || start(), () => {});
+  if (!session) get('session').then(latest => session || latest.anonymous || start(), () => {});
 }
 
 function onSession(latest) {
