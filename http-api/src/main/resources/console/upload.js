@@ -60,7 +60,7 @@ export function upload(bucket, folder) {
 /** Names all of them, because the user may answer by replacing them. */
 function refuseExisting(existing) {
   if (existing.length === 0) return;
-  throw objection('The upload would replace these objects, which already exist:', keysOf(existing));
+  throw objection('The upload has stopped, because these objects already exist:', keysOf(existing));
 }
 
 const keysOf = targets => html.div(targets.map(({ key }) => html.p(keyText(key))));
